@@ -45,9 +45,10 @@ class AuditEventNamesTest {
         try (Stream<Path> files = Files.walk(Path.of(folder))) {
             for (Path file :
                     files.filter(it -> it.toString().endsWith(extension)).toList()) {
-                pattern.matcher(Files.readString(file)).results().forEach(it -> found.computeIfAbsent(
-                                it.group(1), name -> new ArrayList<>())
-                        .add(file.getFileName().toString()));
+                pattern.matcher(Files.readString(file))
+                        .results()
+                        .forEach(it -> found.computeIfAbsent(it.group(1), name -> new ArrayList<>())
+                                .add(file.getFileName().toString()));
             }
         }
         return found;

@@ -116,13 +116,16 @@ class DemonstrationTest {
         assertThat(all).hasSizeGreaterThanOrEqualTo(12);
         assertThat(all).extracting(it -> it.path("gate").asString()).contains("G0", "G1", "G2", "G3", "G4");
         assertThat(all).extracting(it -> it.path("status").asString()).contains("ACTIVE", "HELD", "KILLED", "CLOSED");
-        assertThat(all).filteredOn(it -> it.path("macro").asBoolean()).anySatisfy(macro -> assertThat(client.get(
-                                "auditor", "/api/projects/" + macro.path("id").asString())
-                        .body()
-                        .path("decisions")
-                        .valueStream()
-                        .map(it -> it.path("decision").asString()))
-                .contains("KILL"));
+        assertThat(all)
+                .filteredOn(it -> it.path("macro").asBoolean())
+                .anySatisfy(macro -> assertThat(client.get(
+                                        "auditor",
+                                        "/api/projects/" + macro.path("id").asString())
+                                .body()
+                                .path("decisions")
+                                .valueStream()
+                                .map(it -> it.path("decision").asString()))
+                        .contains("KILL"));
         assertThat(all)
                 .flatExtracting(it -> client.get(
                                 "auditor", "/api/projects/" + it.path("id").asString())

@@ -86,8 +86,9 @@ class ModuleRulesTest {
     void theLongestChainHasAtMostTwelveModules() {
         DeclaredDependencies declared = new DeclaredDependencies();
 
-        assertThat(modules().map(declared::longestChain)).isNotEmpty().allSatisfy(chain -> assertThat(chain)
-                .hasSizeLessThanOrEqualTo(12));
+        assertThat(modules().map(declared::longestChain))
+                .isNotEmpty()
+                .allSatisfy(chain -> assertThat(chain).hasSizeLessThanOrEqualTo(12));
     }
 
     @Test

@@ -57,9 +57,11 @@ class TableRulesTest {
 
     @Test
     void everyTableHasOneOwner() {
-        assertThat(TABLES).isNotEmpty().allSatisfy(table -> assertThat(owners(table))
-                .as("modules whose @Tables match %s", table)
-                .hasSize(1));
+        assertThat(TABLES)
+                .isNotEmpty()
+                .allSatisfy(table -> assertThat(owners(table))
+                        .as("modules whose @Tables match %s", table)
+                        .hasSize(1));
     }
 
     /** Spring Modulith sees only cycles between classes, and a dependency may exist for SQL alone. */
@@ -89,10 +91,7 @@ class TableRulesTest {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
                     "SELECT name FROM initiative"                         | reads initiative; use initiative_view
                     "UPDATE initiative SET name = ?"                      | writes initiative; call the initiative module
                     "DELETE FROM initiative_view"                         | writes initiative_view; call the initiative module

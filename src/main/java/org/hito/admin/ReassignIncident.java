@@ -24,7 +24,8 @@ import org.springframework.util.StringUtils;
 class ReassignIncident extends IncidentCommand<ReassignIncident.Reassignment> {
 
     /** @param person a username */
-    public record Reassignment(@Nullable String person, @Nullable String grounds) {}
+    public record Reassignment(
+            @Nullable String person, @Nullable String grounds) {}
 
     private final IncidentRepairs repairs;
     private final Assignees assignees;

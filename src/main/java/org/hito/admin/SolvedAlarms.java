@@ -90,8 +90,7 @@ public class SolvedAlarms implements AuditBackfill {
     }
 
     private Instant dismissedUntil() {
-        return jdbc.sql(
-                        """
+        return jdbc.sql("""
                         SELECT greatest(
                           (SELECT max(at) FROM audit_entry WHERE stream = 'system' AND event = :away AND actor = :person),
                           (SELECT max(CAST(told.data ->> 'until' AS timestamptz)) FROM audit_entry e
@@ -109,8 +108,7 @@ public class SolvedAlarms implements AuditBackfill {
     /** Converts the dismissals in the legacy table, one time per person, into audit entries. */
     @Override
     public List<AuditEntry> entries() {
-        return jdbc.sql(
-                        """
+        return jdbc.sql("""
                         SELECT a.person, p.display_name, a.until FROM upkeep_alarms_put_away a JOIN person_view p ON p.id = a.person
                         ORDER BY a.until, a.person
                         """)

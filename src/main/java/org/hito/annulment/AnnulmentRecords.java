@@ -25,10 +25,11 @@ class AnnulmentRecords implements RecordDeclaration {
 
     @Override
     public List<RecordType<?>> recordTypes() {
-        return List.of(RecordType.withoutTable("annulment").comparedBy(() -> amendments.getObject().all().stream()
-                .map(Amendments.Declared::records)
-                .distinct()
-                .map(it -> Annulments.comparison(rows, it))
-                .toList()));
+        return List.of(RecordType.withoutTable("annulment")
+                .comparedBy(() -> amendments.getObject().all().stream()
+                        .map(Amendments.Declared::records)
+                        .distinct()
+                        .map(it -> Annulments.comparison(rows, it))
+                        .toList()));
     }
 }

@@ -23,7 +23,9 @@ public record AnnulmentResult(
         UUID person,
         Instant at,
         @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable UUID councilItem,
-        @JsonInclude(JsonInclude.Include.NON_EMPTY) @Nullable List<KeptRecord> kept) {
+
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) @Nullable
+        List<KeptRecord> kept) {
 
     static AnnulmentResult of(Annulment it, List<KeptRecord> kept) {
         return new AnnulmentResult(

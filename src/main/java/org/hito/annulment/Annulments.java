@@ -70,13 +70,11 @@ public class Annulments {
      */
     public static Comparison comparison(
             AuditedRows rows, String type, String event, String page, String field, String records) {
-        String query =
-                """
+        String query = """
                 SELECT a.record AS annulled, a.initiative, r.page AS "%s", a.grounds, a.replaced_by AS "replacedBy",
                   a.at AS "annulledAt", a.person AS actor
                 FROM annulment a JOIN (%s) r ON r.id = a.record WHERE a.type = '%s'
-                """
-                        .formatted(field, records, type);
+                """.formatted(field, records, type);
         return new Comparison(
                 COMPARISON,
                 Set.of(event),
@@ -89,12 +87,10 @@ public class Annulments {
 
     /** The same for a type whose annulled rows are deleted. Its declaration need not add it. */
     public static Comparison comparison(AuditedRows rows, Amendable records) {
-        String query =
-                """
+        String query = """
                 SELECT record AS annulled, initiative, title AS "recordTitle", grounds, at AS "annulledAt", person AS actor
                 FROM annulment WHERE type = '%s'
-                """
-                        .formatted(records.name());
+                """.formatted(records.name());
         return new Comparison(
                         "annulled-record",
                         Set.of(records.annulled()),
@@ -110,8 +106,7 @@ public class Annulments {
     /** Returns the annulments in an initiative, or outside all initiatives, newest first. An empty type matches all types. */
     public PageOf<Annulment> page(@Nullable UUID initiative, String type, @Nullable String after, int limit) {
         Cursor cursor = Cursor.parse(after, 2);
-        List<Annulment> rows = jdbc.sql(
-                        """
+        List<Annulment> rows = jdbc.sql("""
                         SELECT *, record AS id FROM annulment
                         WHERE (initiative = :initiative::uuid OR initiative IS NULL AND :initiative::uuid IS NULL)
                           AND :type IN ('', type)
@@ -129,11 +124,12 @@ public class Annulments {
     }
 
     public Optional<Annulment> find(String type, UUID id) {
-        return RequestCache.read(new CacheKey(type, id), () -> jdbc.sql(
-                        "SELECT *, record AS id FROM annulment WHERE record = ? AND type = ?")
-                .params(id, type)
-                .query(ROW)
-                .optional());
+        return RequestCache.read(
+                new CacheKey(type, id),
+                () -> jdbc.sql("SELECT *, record AS id FROM annulment WHERE record = ? AND type = ?")
+                        .params(id, type)
+                        .query(ROW)
+                        .optional());
     }
 
     private record CacheKey(String type, UUID id) {}
@@ -171,8 +167,7 @@ public class Annulments {
 
     private void add(String type, Map<UUID, AuditEntry> entries, String grounds, @Nullable UUID replacedBy) {
         Instant now = clock.instant();
-        jdbc.sql(
-                        """
+        jdbc.sql("""
                         INSERT INTO annulment (type, grounds, replaced_by, person, at, record, initiative, title)
                         SELECT ?, ?, ?::uuid, ?, ?::timestamptz, * FROM unnest(?::uuid[], ?::uuid[], ?::text[])
                         """)

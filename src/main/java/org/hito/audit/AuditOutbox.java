@@ -42,8 +42,7 @@ public class AuditOutbox {
      * of one transaction are never split, so there can be more than the limit.
      */
     public List<QueuedEntry> take(int limit) {
-        return jdbc.sql(
-                        """
+        return jdbc.sql("""
                         WITH oldest AS (SELECT id, transaction_id FROM audit_outbox ORDER BY id LIMIT ?),
                         taken AS (
                           DELETE FROM audit_outbox
@@ -51,8 +50,7 @@ public class AuditOutbox {
                           RETURNING *)
                         SELECT entries.*, taken.transaction_id
                         FROM (%s) entries JOIN taken USING (stream, seq) ORDER BY taken.id
-                        """
-                                .formatted(History.ENTRIES))
+                        """.formatted(History.ENTRIES))
                 .param(limit)
                 .query((row, n) -> new QueuedEntry(history.entry(row), row.getObject("transaction_id", Long.class)))
                 .list();

@@ -28,15 +28,13 @@ import org.springframework.stereotype.Component;
 @Component
 class ChainWriter {
 
-    private static final String LOCK_HEADS =
-            """
+    private static final String LOCK_HEADS = """
             INSERT INTO audit_stream AS head (name) SELECT * FROM (SELECT unnest(?::text[]) ORDER BY 1) AS wanted
             ON CONFLICT (name) DO UPDATE SET seq = head.seq
             RETURNING name, seq, hash
             """;
 
-    private static final String APPEND =
-            """
+    private static final String APPEND = """
             WITH entries AS (
               INSERT INTO audit_entry (stream, seq, at, actor_kind, actor, event, leaf, prev, hash)
               SELECT * FROM unnest(?::text[], ?::bigint[], ?::timestamptz[], ?::text[], ?::uuid[], ?::text[], ?::text[], ?::bytea[], ?::bytea[])

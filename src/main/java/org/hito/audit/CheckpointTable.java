@@ -59,14 +59,10 @@ final class CheckpointTable {
                 checkpoint.number(),
                 checkpoint.hash(),
                 Timestamp.from(checkpoint.at()));
-        jdbc.update(
-                """
+        jdbc.update("""
                 INSERT INTO audit_copy (public_key, number, signed) VALUES (?, ?, ?)
                 ON CONFLICT (public_key) DO UPDATE SET number = excluded.number, signed = excluded.signed
-                """,
-                signed.publicKey(),
-                checkpoint.number(),
-                content);
+                """, signed.publicKey(), checkpoint.number(), content);
     }
 
     /** The latest checkpoints signed with other keys: those of other instances, and of lost folders. */

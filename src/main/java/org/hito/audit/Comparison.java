@@ -295,7 +295,10 @@ public record Comparison(
      * @param path the page that shows it, or null if that is looked up only when it differs
      */
     public record Row(
-            AuditStream stream, Map<String, ?> ids, Map<String, @Nullable Object> values, @Nullable String path) {
+            AuditStream stream,
+            Map<String, ?> ids,
+            Map<String, @Nullable Object> values,
+            @Nullable String path) {
 
         /** @param values including those that identify the record */
         public Row(AuditStream stream, Map<String, @Nullable Object> values, @Nullable String path) {

@@ -24,8 +24,7 @@ import tools.jackson.databind.json.JsonMapper;
 @Component
 public class EntryCheck {
 
-    private static final String ROWS =
-            """
+    private static final String ROWS = """
             SELECT e.stream, e.seq, e.event, e.at, e.actor_kind, e.actor, e.leaf, e.prev, e.hash, v.salt, v.data
             FROM audit_entry e LEFT JOIN audit_value v USING (stream, seq)
             """;

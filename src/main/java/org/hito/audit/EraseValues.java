@@ -121,18 +121,12 @@ public class EraseValues {
         String[] likely = terms.likePatterns();
         return likely.length == 0
                 ? List.of()
-                : jdbc
-                        .query(
-                                """
+                : jdbc.query("""
                                 SELECT * FROM (SELECT e.stream, e.seq, e.at, e.event, e.leaf, v.salt, v.data,
                                     e.event = ANY (?) AS stays
                                   FROM audit_entry e JOIN audit_value v USING (stream, seq) WHERE lower(v.data) LIKE ANY (?)) it
                                 WHERE NOT stays OR position('"voter":' IN data) > 0 ORDER BY stream, seq
-                                """,
-                                (row, n) -> change(row, terms),
-                                staying.toArray(String[]::new),
-                                likely)
-                        .stream()
+                                """, (row, n) -> change(row, terms), staying.toArray(String[]::new), likely).stream()
                         .filter(it -> !it.found.fields.isEmpty())
                         .toList();
     }

@@ -31,8 +31,7 @@ public class History {
     private static final TypeReference<Map<String, @Nullable Object>> ANY = new TypeReference<>() {};
     private static final TypeReference<Map<String, String>> TEXTS = new TypeReference<>() {};
 
-    static final String ENTRIES =
-            """
+    static final String ENTRIES = """
             SELECT e.stream, e.seq, e.at, e.actor_kind, e.actor, e.event, e.leaf, e.hash, v.data
             FROM audit_entry e LEFT JOIN audit_value v USING (stream, seq)
             """;
@@ -41,8 +40,7 @@ public class History {
      * Looks up the values per entry. With a plan cached from short streams, PostgreSQL would read all values of a long
      * stream for each entry of the page.
      */
-    private static final String SELECT =
-            """
+    private static final String SELECT = """
             SELECT e.stream, e.seq, e.at, e.actor_kind, e.actor, e.event, e.leaf, e.hash, v.data FROM audit_entry e
             LEFT JOIN LATERAL (SELECT its.data FROM audit_value its WHERE its.stream = e.stream AND its.seq = e.seq OFFSET 0) v ON true
             WHERE e.stream = :stream""";
@@ -51,8 +49,7 @@ public class History {
      * For filters by event or person, which may match few entries among many: takes the first matches of each event type
      * from the index, then the first of all those.
      */
-    private static final String BY_EVENT =
-            """
+    private static final String BY_EVENT = """
             WITH RECURSIVE one (event) AS (
               (SELECT event FROM audit_entry WHERE stream = :stream ORDER BY event LIMIT 1)
               UNION ALL
@@ -235,36 +232,30 @@ public class History {
      */
     public List<HistoryEntry> newest(int limit) {
         // with the limit in the text, PostgreSQL can cache the plan
-        String newest =
-                """
+        String newest = """
                 JOIN (SELECT stream, seq FROM audit_entry
                   WHERE event <> ALL ('{audit.read,audit.exported,audit.verified,audit.value-erased,identity.signed-in,identity.signed-out}')
                   ORDER BY at DESC, stream, seq DESC LIMIT %d) newest USING (stream, seq)
                 ORDER BY e.at DESC, e.stream, e.seq DESC
-                """
-                        .formatted(limit);
+                """.formatted(limit);
         return jdbc.sql(ENTRIES + newest).query((row, n) -> entry(row)).list();
     }
 
     /** All users who have written entries. Each is found with one index lookup. */
     public Set<UUID> actors() {
-        return jdbc.sql(
-                        """
+        return jdbc.sql("""
                         WITH RECURSIVE one (actor) AS (
                           (SELECT actor FROM audit_entry WHERE actor IS NOT NULL ORDER BY actor LIMIT 1)
                           UNION ALL
                           SELECT (SELECT e.actor FROM audit_entry e WHERE e.actor > one.actor ORDER BY e.actor LIMIT 1)
                           FROM one WHERE actor IS NOT NULL)
                         SELECT actor FROM one WHERE actor IS NOT NULL
-                        """)
-                .query(UUID.class)
-                .set();
+                        """).query(UUID.class).set();
     }
 
     /** The users who have written entries in any of the streams. Each is found with one index lookup. */
     public Set<UUID> actors(Collection<AuditStream> streams) {
-        return jdbc.sql(
-                        """
+        return jdbc.sql("""
                         WITH RECURSIVE one (stream, actor) AS (
                           SELECT wanted, (SELECT e.actor FROM audit_entry e WHERE e.stream = wanted AND e.actor IS NOT NULL
                             ORDER BY e.actor LIMIT 1) FROM unnest(?) AS wanted
@@ -320,18 +311,14 @@ public class History {
      * index lookup.
      */
     public List<String> kinds(AuditStream stream) {
-        return jdbc.sql(
-                        """
+        return jdbc.sql("""
                         WITH RECURSIVE one (event) AS (
                           (SELECT event FROM audit_entry WHERE stream = :stream ORDER BY event LIMIT 1)
                           UNION ALL
                           SELECT (SELECT e.event FROM audit_entry e WHERE e.stream = :stream AND e.event > one.event
                             ORDER BY e.event LIMIT 1) FROM one WHERE one.event IS NOT NULL)
                         SELECT DISTINCT split_part(event, '.', 1) AS kind FROM one WHERE event IS NOT NULL ORDER BY kind
-                        """)
-                .param("stream", stream.name())
-                .query(String.class)
-                .list();
+                        """).param("stream", stream.name()).query(String.class).list();
     }
 
     /**
@@ -339,13 +326,16 @@ public class History {
      *
      * @param hash the hash of its last entry, hex
      */
-    public record Head(String stream, long entries, String hash, @Nullable Instant lastAt) {}
+    public record Head(
+            String stream,
+            long entries,
+            String hash,
+            @Nullable Instant lastAt) {}
 
     /** All streams by name. */
     public PageOf<Head> streams(@Nullable String after, int limit) {
         Cursor cursor = Cursor.parse(after, 1);
-        List<Head> heads = jdbc.sql(
-                        """
+        List<Head> heads = jdbc.sql("""
                         SELECT s.name, s.seq, s.hash, e.at FROM audit_stream s
                         LEFT JOIN audit_entry e ON e.stream = s.name AND e.seq = s.seq
                         WHERE s.name > :after ORDER BY s.name LIMIT :limit

@@ -155,8 +155,7 @@ public class HistorySearch {
      * @param beginning the start of the hash, in hex: ten characters or more
      */
     public List<EntryRef> withFingerprint(String beginning) {
-        return jdbc.sql(
-                        """
+        return jdbc.sql("""
                         SELECT e.stream, e.seq FROM (SELECT * FROM audit_entry
                           WHERE audit_fingerprints(hash, leaf) @> ARRAY[left(:beginning, 10)] OFFSET 0) e
                         WHERE starts_with(encode(e.hash, 'hex'), :beginning) OR position('":"' || :beginning IN e.leaf) > 0

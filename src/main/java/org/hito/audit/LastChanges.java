@@ -27,8 +27,7 @@ public class LastChanges {
 
     /** Empty if no edit is logged, or if the last one was not made by a user. */
     public Optional<LastChange> of(ChangeLog log) {
-        return jdbc.sql(
-                        """
+        return jdbc.sql("""
                         SELECT e.actor, e.at FROM audit_entry e JOIN audit_value v USING (stream, seq)
                         WHERE e.stream = :stream AND e.event = ANY (:events)
                           AND ARRAY(SELECT value FROM jsonb_each_text(audit_readable(v.data)::jsonb)) @> CAST(:values AS text[])

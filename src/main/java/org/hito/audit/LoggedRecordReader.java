@@ -31,8 +31,7 @@ final class LoggedRecordReader {
 
     private static final int ROWS_AT_A_TIME = 1_000;
 
-    private static final String ABOUT =
-            """
+    private static final String ABOUT = """
             AND (e.stream, e.seq) IN (
               SELECT w.stream, w.seq FROM (SELECT * FROM audit_word WHERE stream || '' = ANY (?) AND about && ?::text[] AND about && ?::text[]
                 OFFSET 0) w
@@ -131,8 +130,7 @@ final class LoggedRecordReader {
                 """
                 SELECT e.stream, e.seq, e.event, e.actor, e.leaf, v.data FROM audit_entry e JOIN audit_value v USING (stream, seq)
                 WHERE e.event = ANY (?) %s ORDER BY e.stream, e.seq
-                """
-                        .formatted(condition),
+                """.formatted(condition),
                 row -> {
                     String event = row.getString("event");
                     Map<String, @Nullable Object> data =

@@ -67,8 +67,7 @@ public class RecordAlarms {
     public List<RecordAlarm> all() {
         List<RecordAlarm> alarms = new ArrayList<>();
         Map<String, Integer> open = new HashMap<>();
-        jdbc.sql(
-                        """
+        jdbc.sql("""
                         SELECT e.event, e.at, v.data FROM audit_entry e JOIN audit_value v USING (stream, seq)
                         WHERE e.stream = 'system' AND e.event IN (?, ?) ORDER BY e.seq
                         """)

@@ -70,7 +70,8 @@ final class RecordPairs {
     }
 
     /** The logged or the stored side of a pair: its values by field, and their origin. */
-    private record Side(Map<String, Value> values, long seq, @Nullable String path) {
+    private record Side(
+            Map<String, Value> values, long seq, @Nullable String path) {
 
         Value value(String field) {
             return values.getOrDefault(field, Value.NONE);
@@ -300,13 +301,15 @@ final class RecordPairs {
                 all.stream().filter(it -> it.kept == NOTHING).toList();
         Set<MatchedSides> taken = Collections.newSetFromMap(new IdentityHashMap<>());
         Map<MatchedSides, MatchedSides> renamed = new IdentityHashMap<>();
-        all.stream().filter(it -> it.told == NOTHING).forEach(now -> missed.stream()
-                .filter(was -> !taken.contains(was) && renamed(was.key, now.key) >= 0)
-                .findFirst()
-                .ifPresent(was -> {
-                    taken.add(was);
-                    renamed.put(now, was);
-                }));
+        all.stream()
+                .filter(it -> it.told == NOTHING)
+                .forEach(now -> missed.stream()
+                        .filter(was -> !taken.contains(was) && renamed(was.key, now.key) >= 0)
+                        .findFirst()
+                        .ifPresent(was -> {
+                            taken.add(was);
+                            renamed.put(now, was);
+                        }));
         for (MatchedSides it : all) {
             MatchedSides was = renamed.get(it);
             if (was != null) {

@@ -37,7 +37,11 @@ public class Restorations {
      * @param checkpoint the number of the backup's last checkpoint
      * @param lost the number of later entries that checkpoints had covered; null if unknown
      */
-    public record Restoration(Instant at, Instant backup, long checkpoint, @Nullable Long lost) {}
+    public record Restoration(
+            Instant at,
+            Instant backup,
+            long checkpoint,
+            @Nullable Long lost) {}
 
     /**
      * A shutdown without a final checkpoint.
@@ -80,12 +84,10 @@ public class Restorations {
     public List<Restoration> all() {
         List<Restoration> known = all;
         if (known == null) {
-            known = jdbc.query(
-                    """
+            known = jdbc.query("""
                     SELECT e.at, v.data FROM audit_entry e JOIN audit_value v USING (stream, seq)
                     WHERE e.stream = 'system' AND e.event LIKE 'audit.restored%' ORDER BY e.seq DESC
-                    """,
-                    (row, n) -> of(row.getTimestamp(1).toInstant(), json.readTree(row.getString(2))));
+                    """, (row, n) -> of(row.getTimestamp(1).toInstant(), json.readTree(row.getString(2))));
             all = known;
         }
         return known;

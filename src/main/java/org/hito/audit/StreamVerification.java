@@ -100,17 +100,11 @@ final class StreamVerification {
 
     /** Both tables get the start position. Otherwise the database would read the values from the beginning for each batch. */
     private List<StreamHead> batch() {
-        return jdbc.query(
-                """
+        return jdbc.query("""
                 SELECT e.stream, e.seq, e.event, e.at, e.actor_kind, e.actor, e.leaf, e.prev, e.hash, v.salt, v.data
                 FROM audit_entry e LEFT JOIN audit_value v ON v.stream = e.stream AND v.seq = e.seq AND v.seq > ?
                 WHERE e.stream = ? AND e.seq > ? ORDER BY e.seq LIMIT ?
-                """,
-                (row, n) -> step(row),
-                reached,
-                stream,
-                reached,
-                BATCH);
+                """, (row, n) -> step(row), reached, stream, reached, BATCH);
     }
 
     private StreamHead step(ResultSet row) throws SQLException {

@@ -66,9 +66,10 @@ public class Buttons {
             return Optional.empty();
         }
         S subject = definition.subjects().find(target);
-        return definition.command().permission(subject).denial().or(() -> definition
+        return definition
                 .command()
-                .precondition(subject)
-                .denial());
+                .permission(subject)
+                .denial()
+                .or(() -> definition.command().precondition(subject).denial());
     }
 }

@@ -17,7 +17,11 @@ import org.springframework.util.MultiValueMap;
  * @param saved the stored value: a Boolean for a checkbox, a Set for several. Null if it is empty, or not part of the record.
  * @param display converts a parameter value to a message key or a translated text; null shows it as it is
  */
-public record EditField(String name, String label, @Nullable Object saved, @Nullable UnaryOperator<String> display) {
+public record EditField(
+        String name,
+        String label,
+        @Nullable Object saved,
+        @Nullable UnaryOperator<String> display) {
 
     public static EditField of(String name, String label, @Nullable Object saved) {
         return new EditField(name, label, saved, null);

@@ -16,7 +16,8 @@ import tools.jackson.databind.node.ObjectNode;
 @Schema(name = FormDataRequest.SCHEMA)
 public record FormDataRequest(
         @Schema(requiredMode = RequiredMode.REQUIRED, description = "The answers, by the keys of the form") @Nullable
-                ObjectNode data,
+        ObjectNode data,
+
         @JsonAnySetter @Schema(hidden = true) @Nullable Map<String, @Nullable Object> beside) {
 
     /** The permanent name of the schema in the OpenAPI document. */

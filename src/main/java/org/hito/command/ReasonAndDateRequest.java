@@ -14,7 +14,9 @@ import org.jspecify.annotations.Nullable;
  */
 @Schema(name = "SentAct")
 public record ReasonAndDateRequest(
-        @Schema(requiredMode = RequiredMode.REQUIRED) @Nullable String grounds,
+        @Schema(requiredMode = RequiredMode.REQUIRED) @Nullable
+        String grounds,
+
         @Schema(format = "date") @Nullable String until,
         @JsonAnySetter @Schema(hidden = true) @Nullable Map<String, @Nullable Object> others)
         implements ExtraKeys {

@@ -12,8 +12,8 @@ import org.jspecify.annotations.Nullable;
  */
 @Schema(name = "SentGrounds")
 public record ReasonRequest(
-        @Nullable String grounds, @JsonAnySetter @Schema(hidden = true) @Nullable Map<String, @Nullable Object> others)
-        implements ExtraKeys {
+        @Nullable String grounds,
+        @JsonAnySetter @Schema(hidden = true) @Nullable Map<String, @Nullable Object> others) implements ExtraKeys {
 
     public static ReasonRequest of(@Nullable String grounds) {
         return new ReasonRequest(grounds, null);

@@ -40,7 +40,10 @@ public class InitiativeOverview {
      * @param documents null for councils and advisers, because the files of drafts count too
      * @param days since the running phase began, or null where none runs
      */
-    public record Metrics(long actors, @Nullable Integer documents, @Nullable Integer days) {}
+    public record Metrics(
+            long actors,
+            @Nullable Integer documents,
+            @Nullable Integer days) {}
 
     /**
      * @param steps null for users who may not see work in progress

@@ -39,7 +39,8 @@ class DemoFunders implements DemoFeature {
 
     record Sample(String initiative, String project, List<Step> steps) {}
 
-    record Step(LocalDate day, String by, Kind kind, @Nullable String funder, ObjectNode data) {}
+    record Step(
+            LocalDate day, String by, Kind kind, @Nullable String funder, ObjectNode data) {}
 
     /** The cash of a project that ended more recently is left for the visitor to refund. */
     private static final int REFUND_DAYS_AGO = 12;
@@ -73,8 +74,9 @@ class DemoFunders implements DemoFeature {
     public List<Action> acts(LocalDate today) {
         List<Sample> samples = List.of(texts.read("funders.json", today, Sample[].class));
         return Stream.concat(
-                        samples.stream().flatMap(sample -> sample.steps().stream()
-                                .map(it -> new Action(it.by(), it.day(), () -> play(sample, it)))),
+                        samples.stream()
+                                .flatMap(sample -> sample.steps().stream()
+                                        .map(it -> new Action(it.by(), it.day(), () -> play(sample, it)))),
                         Stream.of(new Action(
                                 "director",
                                 today.minusDays(REFUND_DAYS_AGO),

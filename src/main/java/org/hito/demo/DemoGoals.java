@@ -47,8 +47,10 @@ class DemoGoals implements DemoFeature {
     public List<Action> acts(LocalDate today) {
         Sample sample = texts.read("goals.json", today, Sample.class);
         return List.of(
-                new Action("secretary", sample.added(), () -> sample.goals()
-                        .forEach(it -> commands.submit(AddGoal.class, Target.NONE, it.data()))),
+                new Action(
+                        "secretary",
+                        sample.added(),
+                        () -> sample.goals().forEach(it -> commands.submit(AddGoal.class, Target.NONE, it.data()))),
                 new Action("professional", sample.linked(), () -> link(sample)));
     }
 

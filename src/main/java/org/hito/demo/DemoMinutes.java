@@ -48,9 +48,11 @@ class DemoMinutes {
     }
 
     UUID last(UUID body) {
-        return demoActionRunner.as(SECRETARY, () -> list.page(new MinutesList.Filter(body, null, null), null, 1)
-                .items()
-                .get(0)
-                .id());
+        return demoActionRunner.as(
+                SECRETARY,
+                () -> list.page(new MinutesList.Filter(body, null, null), null, 1)
+                        .items()
+                        .get(0)
+                        .id());
     }
 }

@@ -63,11 +63,15 @@ class DemoOrganisations {
 
     /** Records whether each firm is legally constituted, which phase I does not ask. */
     void complete(String by) {
-        demoActionRunner.run(by, () -> organisations.firms().stream()
-                .map(it -> organisations.get(UUID.fromString(it.value())))
-                .filter(it -> it.constituted() == null)
-                .forEach(it -> commands.submit(
-                        ChangeOrganisation.class, it.id(), change.formData(it).put("constituted", true))));
+        demoActionRunner.run(
+                by,
+                () -> organisations.firms().stream()
+                        .map(it -> organisations.get(UUID.fromString(it.value())))
+                        .filter(it -> it.constituted() == null)
+                        .forEach(it -> commands.submit(
+                                ChangeOrganisation.class,
+                                it.id(),
+                                change.formData(it).put("constituted", true))));
     }
 
     private static byte[] content() {

@@ -169,7 +169,8 @@ class DemoSession {
     /** @return the session's end time */
     private Instant hold(SessionStory sessionStory) {
         Session session = demoActionRunner.as(
-                SECRETARY, () -> sessions.page(new SessionList.Filter(bodies.council(), null), null, 1)
+                SECRETARY,
+                () -> sessions.page(new SessionList.Filter(bodies.council(), null), null, 1)
                         .items()
                         .get(0));
         List<SessionSeat> seats = attendance.seats(session);

@@ -80,8 +80,7 @@ class DemoStateTable {
             done[n] = it == null ? 0 : it.done();
             n++;
         }
-        jdbc.sql(
-                        """
+        jdbc.sql("""
                         INSERT INTO demo_part (name, at, due, step, done)
                         SELECT name, ?, due, step, done FROM unnest(?::text[], ?::timestamptz[], ?::int[], ?::int[]) AS moved (name, due, step, done)
                         ON CONFLICT (name) DO UPDATE SET at = excluded.at, due = excluded.due, step = excluded.step, done = excluded.done

@@ -102,7 +102,8 @@ record DemoStory(
             @Nullable Map<String, ObjectNode> data) {}
 
     /** @param until the end date of a hold, otherwise null */
-    record GateChoice(String decision, String grounds, @Nullable LocalDate until) {}
+    record GateChoice(
+            String decision, String grounds, @Nullable LocalDate until) {}
 
     /**
      * A record entered outside a task.

@@ -28,7 +28,11 @@ class DemoTeamwork implements DemoFeature {
     record Sample(
             String initiative, List<Visit> visits, LocalDate assignedOn, ObjectNode todo, List<Comment> comments) {}
 
-    record Visit(String firm, LocalDate day, ObjectNode data, @Nullable ObjectNode contact) {}
+    record Visit(
+            String firm,
+            LocalDate day,
+            ObjectNode data,
+            @Nullable ObjectNode contact) {}
 
     record Comment(String by, LocalDate day, String text, List<String> mentions) {}
 

@@ -40,8 +40,7 @@ class DocumentRecords implements RecordDeclaration {
 
     private static final String TOLD =
             "SELECT id, initiative, name, size, media_type, uploaded_by, uploaded_at, sha256 AS hash FROM document WHERE true";
-    private static final String CHANGED =
-            """
+    private static final String CHANGED = """
             SELECT * FROM (SELECT id, initiative, name, size, media_type, uploaded_by, uploaded_at, sha256, encode(sha256(content), 'hex') AS hash FROM document) it
             WHERE hash <> sha256
             """;
@@ -49,19 +48,16 @@ class DocumentRecords implements RecordDeclaration {
     private static final String NOT_WITHDRAWN =
             "(SELECT true FROM hito_past.withdrawn_documents gone WHERE gone.id = it.id) IS NULL";
 
-    private static final String IN_ENTRY =
-            """
+    private static final String IN_ENTRY = """
             SELECT e.leaf || coalesce(v.data, '') FROM audit_entry e LEFT JOIN audit_value v USING (stream, seq)
             WHERE e.seq = CAST(:number AS bigint) AND e.stream =
             """;
-    private static final String INITIATIVE_OF_STREAM =
-            """
+    private static final String INITIATIVE_OF_STREAM = """
             SELECT CAST(substring(:stream from '^initiative:([0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12})$') AS uuid)
             """;
 
     /** A file that no record uses is listed by the audit entry of its upload. */
-    private static final String UPLOADS =
-            """
+    private static final String UPLOADS = """
             SELECT 3, '/initiatives/' || :id || '/history/' || seq, leaf FROM audit_entry
             WHERE stream = 'initiative:' || :id AND event = 'document.uploaded'
             """;

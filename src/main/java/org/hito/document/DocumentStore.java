@@ -65,8 +65,7 @@ public class DocumentStore {
     }
 
     private void insert(DocumentView document, SqlBinaryValue content) {
-        jdbc.sql(
-                        """
+        jdbc.sql("""
                         INSERT INTO document (id, initiative, name, media_type, size, sha256, content, uploaded_by, uploaded_at)
                         VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?)
                         """)

@@ -21,8 +21,7 @@ public class Documents {
 
     private static final Rows<DocumentView> VIEW = Rows.of(DocumentView.class);
 
-    private static final String SELECT =
-            """
+    private static final String SELECT = """
             SELECT id, initiative, name, media_type, size, sha256, uploaded_by, uploaded_at,
               (SELECT w.at FROM hito_past.withdrawn_documents w WHERE w.id = document.id) AS withdrawn_at
             FROM document
@@ -61,22 +60,19 @@ public class Documents {
 
     /** How many documents an initiative has, without the withdrawn ones. */
     public int count(UUID initiative) {
-        return jdbc.sql(
-                        """
+        return jdbc.sql("""
                         SELECT count(*) FROM document d WHERE initiative = ?
                           AND NOT EXISTS (SELECT 1 FROM hito_past.withdrawn_documents w WHERE w.id = d.id)
-                        """)
-                .param(initiative)
-                .query(Integer.class)
-                .single();
+                        """).param(initiative).query(Integer.class).single();
     }
 
     public Optional<DocumentView> find(String id) {
-        return Ids.find(id).flatMap(it -> jdbc.sql(SELECT + "WHERE id = ?")
-                .param(it)
-                .query(VIEW)
-                .optional()
-                .map(this::listed));
+        return Ids.find(id)
+                .flatMap(it -> jdbc.sql(SELECT + "WHERE id = ?")
+                        .param(it)
+                        .query(VIEW)
+                        .optional()
+                        .map(this::listed));
     }
 
     /** The ids of the withdrawn documents of these initiatives. */

@@ -234,8 +234,9 @@ public record FormField(
 
     /** The same, or else the currency that these answers select. Empty if neither says. */
     public String currencyIn(JsonNode answers) {
-        return currency().orElseGet(() -> answers.path(properties.getOrDefault(CURRENCY, CURRENCY))
-                .asString(""));
+        return currency()
+                .orElseGet(() -> answers.path(properties.getOrDefault(CURRENCY, CURRENCY))
+                        .asString(""));
     }
 
     /** Whether it is a list to which users add rows, and from which they remove them. */

@@ -16,8 +16,9 @@ public final class HtmlFormEncoder {
     /** Replaces the list's rows. Blank ones are dropped, unless the list has no others, or a fixed length. */
     public static void replace(FormField list, JsonNode rows, MultiValueMap<String, String> params, Locale locale) {
         String prefix = list.path() + "[";
-        params.keySet().removeIf(it -> Stream.of("", RowIds.PARAMETER, ParameterReader.POSITION)
-                .anyMatch(kind -> it.startsWith(kind + prefix)));
+        params.keySet()
+                .removeIf(it -> Stream.of("", RowIds.PARAMETER, ParameterReader.POSITION)
+                        .anyMatch(kind -> it.startsWith(kind + prefix)));
         List<String> shown = new ArrayList<>(params.getOrDefault(HtmlFormDecoder.SHOWN, List.of()));
         shown.removeIf(it -> it.startsWith(prefix));
         shown.add(list.path());

@@ -16,7 +16,8 @@ import tools.jackson.databind.node.ObjectNode;
  * @param byList in the order of the rows, by the list's path with a leading dot. A row without an id has an empty one
  * @param sources of submitted answers; null if the form has none, or they were not stored
  */
-public record ListIds(Map<String, List<String>> byList, @Nullable SourceValues sources) {
+public record ListIds(
+        Map<String, List<String>> byList, @Nullable SourceValues sources) {
 
     public static final String DESCRIPTION =
             "The ids of the rows in `data`, in their order, by list. Send one as `_id` in its row to rename that row";

@@ -46,8 +46,9 @@ public record RenamedRows(Map<String, Map<String, String>> byField) {
     /** Returns a copy of the earlier answers in which references name the rows by their later names. */
     public ObjectNode followedIn(FormSchema schema, ObjectNode before) {
         ObjectNode copy = before.deepCopy();
-        references(schema, copy).forEach(it -> it.holder()
-                .put(it.field().key(), laterName(it.field().referencedField(), it.text())));
+        references(schema, copy)
+                .forEach(it ->
+                        it.holder().put(it.field().key(), laterName(it.field().referencedField(), it.text())));
         return copy;
     }
 

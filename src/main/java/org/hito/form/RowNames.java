@@ -68,9 +68,9 @@ public final class RowNames {
             matchBy(RowIds::of, rows, others, matches);
             matchBy(it -> RowIds.removedFrom((ObjectNode) it).toString(), rows, others, matches);
             field(list).ifPresent(name -> matchByOwnName(name, rows, others, matches));
-            matches.forEach(
-                    (row, other) -> Optional.ofNullable(others.get(other).get(RowIds.KEY))
-                            .ifPresent(id -> rows.get(row).putIfAbsent(RowIds.KEY, id)));
+            matches.forEach((row, other) -> Optional.ofNullable(
+                            others.get(other).get(RowIds.KEY))
+                    .ifPresent(id -> rows.get(row).putIfAbsent(RowIds.KEY, id)));
         }
         return copy;
     }

@@ -19,24 +19,27 @@ public final class RowPositions {
         ObjectNode copy = sent.deepCopy();
         for (FormField list : schema.lists()) {
             List<ObjectNode> rows = RowIds.rows(list.valueIn(copy));
-            field(list).filter(it -> countRows(list, list.valueIn(copy))).ifPresent(it -> IntStream.range(
-                            0, rows.size())
-                    .forEach(i -> rows.get(i).put(it.key(), i + 1)));
+            field(list)
+                    .filter(it -> countRows(list, list.valueIn(copy)))
+                    .ifPresent(it -> IntStream.range(0, rows.size())
+                            .forEach(i -> rows.get(i).put(it.key(), i + 1)));
         }
         return copy;
     }
 
     /** Removes the positions that a page does not show. */
     public static void dropHidden(FormField list, JsonNode rows) {
-        field(list).filter(it -> countRows(list, rows)).ifPresent(it -> RowIds.rows(rows)
-                .forEach(row -> row.remove(it.key())));
+        field(list)
+                .filter(it -> countRows(list, rows))
+                .ifPresent(it -> RowIds.rows(rows).forEach(row -> row.remove(it.key())));
     }
 
     /** Whether each row has no position, or its own number. */
     static boolean countRows(FormField list, JsonNode rows) {
-        return field(list).stream().allMatch(it -> IntStream.range(0, rows.size())
-                .allMatch(i -> !rows.path(i).hasNonNull(it.key())
-                        || rows.path(i).path(it.key()).asString("").equals(String.valueOf(i + 1))));
+        return field(list).stream()
+                .allMatch(it -> IntStream.range(0, rows.size())
+                        .allMatch(i -> !rows.path(i).hasNonNull(it.key())
+                                || rows.path(i).path(it.key()).asString("").equals(String.valueOf(i + 1))));
     }
 
     private static Optional<FormField> field(FormField list) {

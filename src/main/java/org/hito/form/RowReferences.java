@@ -104,9 +104,13 @@ public final class RowReferences {
                 .filter(it -> it.field().isReference() && !it.text().isBlank())
                 .toList();
         for (FieldSlot slot : slots) {
-            action.accept(slot, byField.computeIfAbsent(slot.field().path(), path -> versions.stream()
-                    .map(it -> options(slot.field(), form, it))
-                    .toList()));
+            action.accept(
+                    slot,
+                    byField.computeIfAbsent(
+                            slot.field().path(),
+                            path -> versions.stream()
+                                    .map(it -> options(slot.field(), form, it))
+                                    .toList()));
         }
     }
 

@@ -15,7 +15,10 @@ final class ValueCheck {
      * @param value the typed answer; null if it is missing or was rejected
      * @param seen the value that the hide conditions of later fields see
      */
-    record Result(@Nullable JsonNode value, @Nullable JsonNode seen, @Nullable Rejection error) {}
+    record Result(
+            @Nullable JsonNode value,
+            @Nullable JsonNode seen,
+            @Nullable Rejection error) {}
 
     static Result of(FormField field, @Nullable JsonNode sent, FormDataValidator.Mode mode) {
         FieldUnderCheck checkedField = new FieldUnderCheck(field, mode == FormDataValidator.Mode.COMPLETE);

@@ -246,12 +246,13 @@ public record ViewNode(
                                 it.field().hasKey() ? answer.path(it.field().key()) : answer));
             case LIST ->
                 rows.size() == answer.size()
-                        && rows.stream().allMatch(row -> row.children().stream()
-                                .allMatch(it -> it.showsAnswer(
-                                        it.field().hasKey()
-                                                ? answer.path(row.index())
-                                                        .path(it.field().key())
-                                                : answer.path(row.index()))));
+                        && rows.stream()
+                                .allMatch(row -> row.children().stream()
+                                        .allMatch(it -> it.showsAnswer(
+                                                it.field().hasKey()
+                                                        ? answer.path(row.index())
+                                                                .path(it.field().key())
+                                                        : answer.path(row.index()))));
             case FILES ->
                 documents.stream()
                         .map(FormDocument::id)

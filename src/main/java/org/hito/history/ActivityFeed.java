@@ -67,7 +67,8 @@ public class ActivityFeed {
      * @param person only this person's actions, or null
      * @param to last day
      */
-    public record Filter(@Nullable UUID initiative, @Nullable UUID person, LocalDate from, LocalDate to) {}
+    public record Filter(
+            @Nullable UUID initiative, @Nullable UUID person, LocalDate from, LocalDate to) {}
 
     /** @param initiative its id */
     public record Activity(UUID initiative, String name, DescribedEntry told) {}
@@ -76,8 +77,7 @@ public class ActivityFeed {
      * The SQL condition for entries {@code e} of initiatives on whose team {@code :person} is, or of all. For a user on no
      * team, no entry is read.
      */
-    private static final String SEEN =
-            """
+    private static final String SEEN = """
             (:all OR EXISTS (SELECT 1 FROM hito_past.team_today t WHERE t.person = :person))
             AND starts_with(e.stream, 'initiative:') AND (:all OR (SELECT true FROM hito_past.team_today t WHERE t.person = :person
               AND t.initiative = CASE WHEN starts_with(e.stream, 'initiative:') THEN substr(e.stream, 12)::uuid END LIMIT 1))
@@ -137,14 +137,10 @@ public class ActivityFeed {
     }
 
     private Set<UUID> colleagues(UUID person) {
-        return jdbc.sql(
-                        """
+        return jdbc.sql("""
                         SELECT DISTINCT other.person FROM hito_past.team_today mine
                         JOIN hito_past.team_today other ON other.initiative = mine.initiative WHERE mine.person = ?
-                        """)
-                .param(person)
-                .query(UUID.class)
-                .set();
+                        """).param(person).query(UUID.class).set();
     }
 
     @Transactional(readOnly = true)

@@ -146,13 +146,12 @@ public class AuditExportColumns {
 
     /** Returns the entry's key for this column. */
     private static String keyFor(HistoryEntry entry, String column) {
-        List<String> keys =
-                switch (column) {
-                    case GROUNDS -> WHY;
-                    case AMOUNT -> List.of(MOVED, AMOUNT);
-                    case PAYEE -> PARTS.matcher(entry.event()).matches() ? List.of("person") : WHOM;
-                    default -> List.of();
-                };
+        List<String> keys = switch (column) {
+            case GROUNDS -> WHY;
+            case AMOUNT -> List.of(MOVED, AMOUNT);
+            case PAYEE -> PARTS.matcher(entry.event()).matches() ? List.of("person") : WHOM;
+            default -> List.of();
+        };
         return keys.stream()
                 .filter(it -> entry.data() != null && entry.data().get(it) != null)
                 .findFirst()

@@ -117,10 +117,14 @@ public class AuditNames {
     /** Returns the name of each stream's subject, or the stream's own name if the subject no longer exists. */
     Map<String, String> ofStreams(List<String> streams) {
         Map<UUID, String> names = all(streams.stream().flatMap(AuditNames::ids).collect(Collectors.toSet()));
-        return streams.stream().distinct().collect(Collectors.toMap(it -> it, it -> ids(it).map(names::get)
-                .filter(Objects::nonNull)
-                .findFirst()
-                .orElse(it)));
+        return streams.stream()
+                .distinct()
+                .collect(Collectors.toMap(
+                        it -> it,
+                        it -> ids(it).map(names::get)
+                                .filter(Objects::nonNull)
+                                .findFirst()
+                                .orElse(it)));
     }
 
     /** The same for a page; streams without a subject get a translated label. */
@@ -172,7 +176,8 @@ public class AuditNames {
     private Map<UUID, String> people(Set<UUID> ids) {
         return ids.isEmpty()
                 ? Map.of()
-                : people.names(ids).entrySet().stream().collect(Collectors.toMap(Map.Entry::getKey, it -> it.getValue()
-                        .displayName()));
+                : people.names(ids).entrySet().stream()
+                        .collect(Collectors.toMap(
+                                Map.Entry::getKey, it -> it.getValue().displayName()));
     }
 }

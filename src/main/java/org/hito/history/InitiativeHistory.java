@@ -152,8 +152,9 @@ public class InitiativeHistory {
     @Transactional(readOnly = true)
     public DescribedEntry entry(UUID id, String seq) {
         Initiative initiative = access.visible(id);
-        HistoryEntry entry =
-                asOfReader.one(HistoryEntry::at, () -> history.entry(AuditStream.initiative(id), number(seq))
+        HistoryEntry entry = asOfReader.one(
+                HistoryEntry::at,
+                () -> history.entry(AuditStream.initiative(id), number(seq))
                         .filter(it -> it.seq() <= redactor.lastListed(initiative))
                         .orElseThrow(() -> new NotFound("problem.entry-not-found")));
         return describe(List.of(entry), redactor.on(initiative)).get(0);

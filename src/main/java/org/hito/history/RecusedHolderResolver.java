@@ -58,10 +58,11 @@ class RecusedHolderResolver {
     }
 
     private static Optional<UUID> holder(Round round, HistoryEntry entry) {
-        return id(entry, "seat").flatMap(seat -> round.roll().stream()
-                .filter(it -> it.seat().equals(seat))
-                .findFirst()
-                .map(RollSeat::holder));
+        return id(entry, "seat")
+                .flatMap(seat -> round.roll().stream()
+                        .filter(it -> it.seat().equals(seat))
+                        .findFirst()
+                        .map(RollSeat::holder));
     }
 
     private static HistoryEntry with(HistoryEntry entry, UUID holder) {

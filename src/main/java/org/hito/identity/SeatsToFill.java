@@ -15,7 +15,12 @@ public interface SeatsToFill {
      * @param position the message key of the position
      * @param needs the role that the holder gets with the seat, or null
      */
-    record VacantSeat(UUID id, String body, String position, String institution, @Nullable Role needs) {}
+    record VacantSeat(
+            UUID id,
+            String body,
+            String position,
+            String institution,
+            @Nullable Role needs) {}
 
     List<VacantSeat> vacant();
 

@@ -15,8 +15,11 @@ import org.springframework.security.core.context.SecurityContextHolder;
  * @param topics the external task topics of a WORKER token, or null for every topic
  * @param areas null if the token is not limited to some
  */
-public record TokenGrant(UUID id, TokenScope scope, @Nullable List<String> topics, @Nullable List<TokenArea> areas)
-        implements KeyNamespace {
+public record TokenGrant(
+        UUID id,
+        TokenScope scope,
+        @Nullable List<String> topics,
+        @Nullable List<TokenArea> areas) implements KeyNamespace {
 
     @Override
     public String keyNamespace() {

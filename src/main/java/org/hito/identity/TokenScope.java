@@ -14,12 +14,11 @@ public enum TokenScope {
 
     /** Whether the owner may have such a token. It is checked on every use too, because roles change. */
     public Permission permission(PersonView owner) {
-        boolean allowed =
-                switch (this) {
-                    case READ -> true;
-                    case WRITE -> !owner.service() || owner.has(Role.PROFESSIONAL);
-                    case WORKER -> owner.service() || owner.has(Role.ADMINISTRATOR);
-                };
+        boolean allowed = switch (this) {
+            case READ -> true;
+            case WRITE -> !owner.service() || owner.has(Role.PROFESSIONAL);
+            case WORKER -> owner.service() || owner.has(Role.ADMINISTRATOR);
+        };
         return Permission.granted().unless(!allowed, () -> new NotAllowed("problem.token-scope." + this));
     }
 }

@@ -103,8 +103,7 @@ public class InitiativeAccess {
         return """
                 (:audit OR i.body = ANY (:bodies) OR i.advisory_body = ANY (:bodies) OR i.id = ANY (:teams) OR :manyTeams
                   AND EXISTS (SELECT 1 FROM hito_past.team_today t WHERE t.initiative = i.id AND t.person = :person %s))
-                """
-                .formatted(apart);
+                """.formatted(apart);
     }
 
     public StatementSpec bind(StatementSpec statement) {

@@ -49,10 +49,7 @@ public class InitiativeBodyRecords implements RecordDeclaration {
                         List.of(),
                         List.of(DECIDES, ADVISES),
                         Match.COPY,
-                        rows.of(
-                                "/initiatives/{id}",
-                                "initiative",
-                                """
+                        rows.of("/initiatives/{id}", "initiative", """
                                 SELECT id AS initiative, body AS "decidingBody", advisory_body AS "advisoryBody" FROM initiative
                                 """))
                 .since(DECIDES, ADVISES));

@@ -8,8 +8,7 @@ import org.hito.identity.Role;
 public final class InitiativeLiveTables {
 
     /** {@link Initiative#late} for the milestone {@code it} of the initiative {@code i}. */
-    private static final String LATE =
-            """
+    private static final String LATE = """
             it.phase IS NOT DISTINCT FROM i.phase AND i.status NOT IN ('CLOSED', 'ON_HOLD')
               AND it.planned < :today AND it.status NOT IN ('APPROVED', 'APPROVED_WITH_CONDITIONS')
             """;
@@ -53,9 +52,7 @@ public final class InitiativeLiveTables {
                 .code("phase", "it.phase", "Phase")
                 .code("status", "it.status", "status", MilestoneStatus.values())
                 .integer("submissions", "it.round")
-                .date(
-                        "firstPlanned",
-                        """
+                .date("firstPlanned", """
                         CASE WHEN it.undocumented IS NOT TRUE THEN coalesce((SELECT c.day_before FROM initiative_plan_change c
                           WHERE c.initiative = it.initiative AND c.phase = it.phase ORDER BY c.id LIMIT 1), it.planned) END
                         """)

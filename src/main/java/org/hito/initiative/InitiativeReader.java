@@ -23,8 +23,7 @@ import org.springframework.stereotype.Component;
 @Component
 class InitiativeReader {
 
-    private static final String READ =
-            """
+    private static final String READ = """
             SELECT i.*,
               (SELECT coalesce(json_agg(json_build_object('phase', m.phase, 'status', m.status, 'round', m.round,
                   'planned', m.planned, 'decided', m.decided, 'broughtIn', m.brought_in,

@@ -42,8 +42,7 @@ interface InitiativeRepository extends ListCrudRepository<Initiative, UUID> {
     @Query("SELECT id FROM initiative WHERE 'OPERATING' IN (status, status_before_hold) ORDER BY reference")
     List<UUID> operating();
 
-    @Query(
-            """
+    @Query("""
             SELECT i.id FROM initiative i JOIN initiative_milestone m ON m.initiative = i.id
             WHERE m.phase = 'STRUCTURING' AND m.status IN ('APPROVED', 'APPROVED_WITH_CONDITIONS') AND i.status <> 'CLOSED'
             ORDER BY i.reference

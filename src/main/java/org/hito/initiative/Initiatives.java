@@ -62,8 +62,9 @@ public class Initiatives {
     }
 
     public Optional<Initiative> find(UUID id) {
-        return RequestCache.read(new InitiativeOf(id), () -> initiativeReader.all(List.of(id)).stream()
-                .findFirst());
+        return RequestCache.read(
+                new InitiativeOf(id),
+                () -> initiativeReader.all(List.of(id)).stream().findFirst());
     }
 
     private record InitiativeOf(UUID id) {}
@@ -104,9 +105,11 @@ public class Initiatives {
     public Map<UUID, InitiativeStatus> statuses(Collection<UUID> ids) {
         return ids.isEmpty()
                 ? Map.of()
-                : RequestCache.read(new StatusesOf(Set.copyOf(ids)), () -> repository.statuses(ids).stream()
-                        .collect(Collectors.toUnmodifiableMap(
-                                InitiativeRepository.StatusRow::id, it -> parseStatus(it.id(), it.status()))));
+                : RequestCache.read(
+                        new StatusesOf(Set.copyOf(ids)),
+                        () -> repository.statuses(ids).stream()
+                                .collect(Collectors.toUnmodifiableMap(
+                                        InitiativeRepository.StatusRow::id, it -> parseStatus(it.id(), it.status()))));
     }
 
     /** Parses the stored status. If it is invalid, returns the closest valid one. */

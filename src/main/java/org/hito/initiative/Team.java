@@ -48,11 +48,13 @@ public class Team {
 
     /** The people on the team, without service accounts. */
     public List<Member> of(UUID initiative) {
-        return RequestCache.read(new TeamOf(initiative), () -> jdbc.sql(
-                        "SELECT initiative, person, role FROM initiative_member WHERE initiative = ? AND role <> 'SERVICE_ACCOUNT' ORDER BY role, person")
-                .param(initiative)
-                .query(Rows.of(Member.class))
-                .list());
+        return RequestCache.read(
+                new TeamOf(initiative),
+                () -> jdbc.sql(
+                                "SELECT initiative, person, role FROM initiative_member WHERE initiative = ? AND role <> 'SERVICE_ACCOUNT' ORDER BY role, person")
+                        .param(initiative)
+                        .query(Rows.of(Member.class))
+                        .list());
     }
 
     private record TeamOf(UUID initiative) {}
@@ -67,11 +69,12 @@ public class Team {
     }
 
     public List<Member> membershipsOf(UUID person) {
-        return asOfReader.now(() -> RequestCache.read(new MembershipsOf(person), () -> jdbc.sql(
-                        "SELECT initiative, person, role FROM initiative_member WHERE person = ?")
-                .param(person)
-                .query(Rows.of(Member.class))
-                .list()));
+        return asOfReader.now(() -> RequestCache.read(
+                new MembershipsOf(person),
+                () -> jdbc.sql("SELECT initiative, person, role FROM initiative_member WHERE person = ?")
+                        .param(person)
+                        .query(Rows.of(Member.class))
+                        .list()));
     }
 
     private record MembershipsOf(UUID person) {}
@@ -81,12 +84,14 @@ public class Team {
      * for the rows that a list shows.
      */
     public Optional<List<Member>> membershipsIfFew(UUID person) {
-        return asOfReader.now(() -> RequestCache.read(new FewOf(person), () -> Optional.of(
-                        jdbc.sql("SELECT initiative, person, role FROM initiative_member WHERE person = ? LIMIT ?")
+        return asOfReader.now(() -> RequestCache.read(
+                new FewOf(person),
+                () -> Optional.of(jdbc.sql(
+                                        "SELECT initiative, person, role FROM initiative_member WHERE person = ? LIMIT ?")
                                 .params(person, FEW + 1)
                                 .query(Rows.of(Member.class))
                                 .list())
-                .filter(it -> it.size() <= FEW)));
+                        .filter(it -> it.size() <= FEW)));
     }
 
     private record FewOf(UUID person) {}
@@ -104,15 +109,18 @@ public class Team {
     }
 
     private Set<TeamRole> readRoles(UUID person) {
-        return asOfReader.now(() -> RequestCache.read(new RolesOf(person), () -> jdbc.sql(
-                        """
+        return asOfReader.now(() -> RequestCache.read(
+                new RolesOf(person),
+                () -> jdbc.sql("""
                         SELECT role FROM unnest(:roles) AS known (role)
                         WHERE EXISTS (SELECT 1 FROM initiative_member m WHERE m.person = :person AND m.role = known.role)
                         """)
-                .param("roles", Arrays.stream(TeamRole.values()).map(Enum::name).toArray(String[]::new))
-                .param("person", person)
-                .query(TeamRole.class)
-                .set()));
+                        .param(
+                                "roles",
+                                Arrays.stream(TeamRole.values()).map(Enum::name).toArray(String[]::new))
+                        .param("person", person)
+                        .query(TeamRole.class)
+                        .set()));
     }
 
     private record RolesOf(UUID person) {}
@@ -121,11 +129,13 @@ public class Team {
     public boolean has(UUID initiative, UUID person) {
         return membershipsIfFew(person)
                 .map(all -> all.stream().anyMatch(it -> it.initiative().equals(initiative)))
-                .orElseGet(() -> asOfReader.now(() -> RequestCache.read(new Has(initiative, person), () -> jdbc.sql(
-                                "SELECT EXISTS (SELECT 1 FROM initiative_member WHERE initiative = ? AND person = ?)")
-                        .params(initiative, person)
-                        .query(Boolean.class)
-                        .single())));
+                .orElseGet(() -> asOfReader.now(() -> RequestCache.read(
+                        new Has(initiative, person),
+                        () -> jdbc.sql(
+                                        "SELECT EXISTS (SELECT 1 FROM initiative_member WHERE initiative = ? AND person = ?)")
+                                .params(initiative, person)
+                                .query(Boolean.class)
+                                .single())));
     }
 
     private record Has(UUID initiative, UUID person) {}

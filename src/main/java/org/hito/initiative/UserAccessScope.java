@@ -29,17 +29,13 @@ public final class UserAccessScope implements SearchScope {
         if (auditor) {
             return;
         }
-        access.bind(jdbc.sql(
-                        """
+        access.bind(jdbc.sql("""
                         SELECT initiative, true FROM (%s LIMIT :rows) own UNION ALL
                         (SELECT id, false FROM initiative_view
                          WHERE cardinality(:bodies) > 0 AND (body = ANY (:bodies) OR advisory_body = ANY (:bodies)) LIMIT :rows)
-                        """
-                                .formatted(IN_TEAM)))
-                .param("rows", FEW + 1)
-                .query(row -> {
-                    (row.getBoolean(2) ? worksIn : seatedIn).add(row.getObject(1, UUID.class));
-                });
+                        """.formatted(IN_TEAM))).param("rows", FEW + 1).query(row -> {
+            (row.getBoolean(2) ? worksIn : seatedIn).add(row.getObject(1, UUID.class));
+        });
         bind(it -> access.bind(it)
                 .param("worksIn", worksIn.toArray(UUID[]::new))
                 .param("seatedIn", seatedIn.toArray(UUID[]::new)));

@@ -40,7 +40,8 @@ public class ChooseNotifications
      * @param notificationKinds AT_ONCE, DAILY or NEVER by kind; other kinds are unchanged
      */
     @Schema(name = "Wanted")
-    public record PreferencesRequest(@Nullable String language, @Nullable Map<String, String> kinds) {}
+    public record PreferencesRequest(
+            @Nullable String language, @Nullable Map<String, String> kinds) {}
 
     private final NotificationPreferences notificationPreferences;
     private final NotificationKinds notificationKinds;

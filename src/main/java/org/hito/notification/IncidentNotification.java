@@ -23,7 +23,8 @@ import org.springframework.stereotype.Component;
 @Component
 class IncidentNotification implements NotificationKind {
 
-    private record Incident(String key, String step, @Nullable String initiative) {}
+    private record Incident(
+            String key, String step, @Nullable String initiative) {}
 
     private final Outbox outbox;
     private final ModelIncidents modelIncidents;

@@ -20,8 +20,7 @@ class MailNotificationTable {
 
     /** Returns false if the person has already been notified. */
     boolean add(UUID occasion, UUID person, @Nullable UUID mail, Instant at) {
-        return jdbc.sql(
-                                """
+        return jdbc.sql("""
                                 INSERT INTO notification_notice (occasion, person, mail, at) VALUES (:occasion, :person, :mail, :at)
                                 ON CONFLICT DO NOTHING
                                 """)
@@ -41,8 +40,7 @@ class MailNotificationTable {
                 .query(Boolean.class)
                 .single();
         return alone
-                ? jdbc.sql(
-                                """
+                ? jdbc.sql("""
                                 SELECT n.person, o.* FROM notification_notice n JOIN notification_outbox o ON o.id = n.occasion
                                 WHERE n.mail IS NULL AND n.at < ? ORDER BY n.person, o.at, o.id
                                 """)

@@ -24,13 +24,10 @@ class MailPauseTable {
     }
 
     void save(int failures, FailureReason reason, Instant nextTry) {
-        jdbc.sql(
-                        """
+        jdbc.sql("""
                         INSERT INTO notification_pause (failures, reason, next_try) VALUES (?, ?, ?)
                         ON CONFLICT (id) DO UPDATE SET failures = excluded.failures, reason = excluded.reason, next_try = excluded.next_try
-                        """)
-                .params(failures, reason.name(), Timestamp.from(nextTry))
-                .update();
+                        """).params(failures, reason.name(), Timestamp.from(nextTry)).update();
     }
 
     /** Claims the next attempt if it is due, so that no other caller gets one before the given time. */

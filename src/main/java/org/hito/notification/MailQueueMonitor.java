@@ -92,8 +92,7 @@ public class MailQueueMonitor implements MeterBinder {
 
     public MailQueueStatus status() {
         people.oversight().require();
-        return jdbc.sql(
-                        """
+        return jdbc.sql("""
                         SELECT count(*) FILTER (WHERE state = 'WAITING') AS waiting,
                           count(*) FILTER (WHERE state = 'REFUSED') AS refused,
                           count(*) FILTER (WHERE state = 'SENT') AS sent,
@@ -126,15 +125,12 @@ public class MailQueueMonitor implements MeterBinder {
 
     @Override
     public void bindTo(MeterRegistry registry) {
-        Map<String, Object> row = jdbc.sql(
-                        """
+        Map<String, Object> row =
+                jdbc.sql("""
                         SELECT count(*) FILTER (WHERE state = 'WAITING') AS waiting, count(*) FILTER (WHERE state = 'REFUSED') AS refused,
                           coalesce(extract(epoch FROM CAST(? AS timestamptz) - min(at) FILTER (WHERE state = 'WAITING')), 0) AS oldest
                         FROM notification_mail WHERE state <> 'SENT'
-                        """)
-                .param(Timestamp.from(clock.instant()))
-                .query()
-                .singleRow();
+                        """).param(Timestamp.from(clock.instant())).query().singleRow();
         Gauge.builder("hito.mails.waiting", () -> (Number) row.get("waiting"))
                 .description("Mails that have not been sent yet.")
                 .register(registry);

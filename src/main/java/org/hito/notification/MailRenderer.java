@@ -49,7 +49,11 @@ class MailRenderer {
      * @param plain the plain-text version
      * @param calendar the attached iCalendar files, concatenated, or null
      */
-    record RenderedMail(String subject, String plain, String html, @Nullable String calendar) {}
+    record RenderedMail(
+            String subject,
+            String plain,
+            String html,
+            @Nullable String calendar) {}
 
     /** One notification within a mail, as the template shows it. */
     record Part(

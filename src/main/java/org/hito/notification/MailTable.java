@@ -30,8 +30,7 @@ class MailTable {
 
     /** Adds a mail to a contact without an account. It is deleted with that contact's data. */
     void addForContact(UUID id, UUID contact, String language, RenderedMail renderedMail, Instant now) {
-        jdbc.sql(
-                        """
+        jdbc.sql("""
                         INSERT INTO notification_mail (id, contact, kind, language, subject, plain, html, at, state, next_try)
                         VALUES (:id, :contact, :kind, :language, :subject, :plain, :html, :now, 'WAITING', :now)
                         """)
@@ -48,8 +47,7 @@ class MailTable {
 
     /** Adds a mail to a configured address. Adding the same id again does nothing. */
     void addForAddress(UUID id, String address, String language, RenderedMail renderedMail, Instant now) {
-        jdbc.sql(
-                        """
+        jdbc.sql("""
                         INSERT INTO notification_mail (id, address, kind, language, subject, plain, html, at, state, next_try)
                         VALUES (:id, :address, :kind, :language, :subject, :plain, :html, :now, 'WAITING', :now)
                         ON CONFLICT (id) DO NOTHING
@@ -66,8 +64,7 @@ class MailTable {
     }
 
     void add(UUID id, UUID person, String kind, String language, RenderedMail renderedMail, Instant at, Instant now) {
-        jdbc.sql(
-                        """
+        jdbc.sql("""
                         INSERT INTO notification_mail (id, person, kind, language, subject, plain, html, calendar, at, state, next_try)
                         VALUES (:id, :person, :kind, :language, :subject, :plain, :html, :calendar, :at, 'WAITING', :now)
                         """)
@@ -89,8 +86,7 @@ class MailTable {
      * that one which pauses the queue every time cannot block the others.
      */
     Optional<Mail> claim(Instant now, Instant until) {
-        return jdbc.sql(
-                        """
+        return jdbc.sql("""
                         UPDATE notification_mail SET next_try = :until, tries = tries + 1 WHERE id = (
                           SELECT id FROM notification_mail WHERE state = 'WAITING' AND next_try <= :now
                           ORDER BY tries, next_try, id LIMIT 1 FOR UPDATE SKIP LOCKED)
@@ -125,14 +121,10 @@ class MailTable {
 
     /** Retries one mail, or all unsent ones if the id is null, and returns their number. */
     int retry(@Nullable UUID id, Instant now) {
-        return jdbc.sql(
-                        """
+        return jdbc.sql("""
                         UPDATE notification_mail SET state = 'WAITING', next_try = :now
                         WHERE state <> 'SENT' AND tries > 0 AND (:id::uuid IS NULL OR id = :id::uuid)
-                        """)
-                .param("now", Timestamp.from(now))
-                .param("id", id)
-                .update();
+                        """).param("now", Timestamp.from(now)).param("id", id).update();
     }
 
     Optional<Mail> find(UUID id) {
@@ -160,8 +152,7 @@ class MailTable {
     record Undelivered(int refused, int delayed) {}
 
     Undelivered undelivered(Instant refusedSince, Instant writtenBefore) {
-        return jdbc.sql(
-                        """
+        return jdbc.sql("""
                         SELECT (SELECT count(*) FROM notification_mail WHERE state = 'REFUSED' AND next_try > ?) AS refused,
                           (SELECT count(*) FROM notification_mail WHERE state = 'WAITING' AND at < ?
                                   AND (last_error IS NOT NULL OR EXISTS (SELECT FROM notification_pause))) AS delayed
@@ -188,10 +179,11 @@ class MailTable {
                 .param(contact)
                 .query(ROW)
                 .list();
-        unsent.stream().filter(it -> text.test(it.plain())).forEach(it -> jdbc.sql(
-                        "DELETE FROM notification_mail WHERE id = ? AND state <> 'SENT'")
-                .param(it.id())
-                .update());
+        unsent.stream()
+                .filter(it -> text.test(it.plain()))
+                .forEach(it -> jdbc.sql("DELETE FROM notification_mail WHERE id = ? AND state <> 'SENT'")
+                        .param(it.id())
+                        .update());
     }
 
     void deleteUnsentAccountMails(UUID person) {

@@ -81,48 +81,39 @@ public class NotificationPreferences {
             if (!known.contains(kind)) {
                 throw new BadInput("problem.notification-kind", kind);
             }
-            jdbc.sql(
-                            """
+            jdbc.sql("""
                             INSERT INTO notification_choice (person, kind, frequency) VALUES (?, ?, ?)
                             ON CONFLICT (person, kind) DO UPDATE SET frequency = excluded.frequency
-                            """)
-                    .params(person, kind, frequency.name())
-                    .update();
+                            """).params(person, kind, frequency.name()).update();
         });
     }
 
     /** Sets the language of the person's mails. */
     void setLanguage(UUID person, Locale language) {
-        jdbc.sql(
-                        """
+        jdbc.sql("""
                         INSERT INTO notification_language (person, language) VALUES (?, ?)
                         ON CONFLICT (person) DO UPDATE SET language = excluded.language
-                        """)
-                .params(person, language.getLanguage())
-                .update();
+                        """).params(person, language.getLanguage()).update();
     }
 
     /** The preferences of these people. People who never set any are omitted. */
     Map<UUID, NotificationPreference> of(Collection<UUID> people) {
         Map<UUID, Map<String, Frequency>> chosen = new HashMap<>();
         Map<UUID, Locale> languages = new HashMap<>();
-        jdbc.sql(
-                        """
+        jdbc.sql("""
                         SELECT person, kind, frequency, NULL AS language FROM notification_choice WHERE person = ANY (:people)
                         UNION ALL
                         SELECT person, NULL, NULL, language FROM notification_language WHERE person = ANY (:people)
-                        """)
-                .param("people", people.toArray(UUID[]::new))
-                .query(row -> {
-                    UUID person = row.getObject("person", UUID.class);
-                    String language = row.getString("language");
-                    if (language == null) {
-                        chosen.computeIfAbsent(person, it -> new HashMap<>())
-                                .put(row.getString("kind"), Frequency.valueOf(row.getString("frequency")));
-                    } else {
-                        languages.put(person, Locale.forLanguageTag(language));
-                    }
-                });
+                        """).param("people", people.toArray(UUID[]::new)).query(row -> {
+            UUID person = row.getObject("person", UUID.class);
+            String language = row.getString("language");
+            if (language == null) {
+                chosen.computeIfAbsent(person, it -> new HashMap<>())
+                        .put(row.getString("kind"), Frequency.valueOf(row.getString("frequency")));
+            } else {
+                languages.put(person, Locale.forLanguageTag(language));
+            }
+        });
         List<UUID> somebody = new ArrayList<>(chosen.keySet());
         somebody.addAll(languages.keySet());
         Map<UUID, NotificationPreference> all = new HashMap<>();

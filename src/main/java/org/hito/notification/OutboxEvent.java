@@ -13,7 +13,12 @@ import org.jspecify.annotations.Nullable;
  * @param actor the user who caused it and need not be notified, or null
  */
 public record OutboxEvent(
-        UUID id, String kind, String subject, Map<String, String> facts, @Nullable UUID actor, Instant at) {
+        UUID id,
+        String kind,
+        String subject,
+        Map<String, String> facts,
+        @Nullable UUID actor,
+        Instant at) {
 
     public String fact(String name) {
         String fact = facts.get(name);

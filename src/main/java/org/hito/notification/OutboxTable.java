@@ -29,12 +29,10 @@ class OutboxTable {
     }
 
     void add(UUID batch, List<Outbox.PendingEvent> taken) {
-        batches.batchUpdate(
-                """
+        batches.batchUpdate("""
                 INSERT INTO notification_outbox (id, batch, kind, subject, facts, actor, at, once, next_try)
                 VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?) ON CONFLICT (once) DO NOTHING
-                """,
-                taken.stream().map(it -> row(batch, it)).toList());
+                """, taken.stream().map(it -> row(batch, it)).toList());
     }
 
     private @Nullable Object[] row(UUID batch, Outbox.PendingEvent pendingEvent) {
@@ -55,8 +53,7 @@ class OutboxTable {
 
     /** Claims a batch that no other caller has, and locks its rows until the transaction ends. */
     Optional<Batch> claim(Instant now) {
-        return jdbc.sql(
-                        """
+        return jdbc.sql("""
                         SELECT batch, tries FROM notification_outbox WHERE told_at IS NULL AND next_try <= ?
                         ORDER BY next_try, batch LIMIT 1 FOR UPDATE SKIP LOCKED
                         """)
@@ -66,14 +63,10 @@ class OutboxTable {
     }
 
     private Batch batch(UUID id, int tries) {
-        List<OutboxEvent> occasions = jdbc.sql(
-                        """
+        List<OutboxEvent> occasions = jdbc.sql("""
                         SELECT * FROM notification_outbox WHERE batch = ? AND told_at IS NULL
                         ORDER BY at, id FOR UPDATE SKIP LOCKED
-                        """)
-                .param(id)
-                .query(OCCASION)
-                .list();
+                        """).param(id).query(OCCASION).list();
         return new Batch(id, tries, occasions);
     }
 
@@ -89,8 +82,7 @@ class OutboxTable {
 
     /** Schedules another attempt, with the increasing delay of {@link MailBackoff}. */
     void failed(Batch batch, Instant now, String error) {
-        jdbc.sql(
-                        """
+        jdbc.sql("""
                         UPDATE notification_outbox SET tries = tries + 1, next_try = ?, last_error = ?
                         WHERE batch = ? AND told_at IS NULL
                         """)
@@ -113,12 +105,9 @@ class OutboxTable {
 
     /** Deletes the events that were processed before that time and do not wait for a daily mail. */
     void deleteProcessedBefore(Instant before) {
-        jdbc.sql(
-                        """
+        jdbc.sql("""
                         DELETE FROM notification_outbox o WHERE o.told_at < ? AND NOT EXISTS
                           (SELECT 1 FROM notification_notice n WHERE n.occasion = o.id AND n.mail IS NULL)
-                        """)
-                .param(Timestamp.from(before))
-                .update();
+                        """).param(Timestamp.from(before)).update();
     }
 }

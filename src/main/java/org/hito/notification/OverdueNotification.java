@@ -119,23 +119,22 @@ class OverdueNotification implements NotificationKind {
         UUID id = UUID.fromString(event.subject());
         LocalDate due = LocalDate.parse(event.fact(DUE));
         String type = event.fact(TYPE);
-        Optional<NotificationContent> content =
-                switch (type) {
-                    case MINUTES ->
-                        minutes.find(id)
-                                .filter(it -> it.status() != MinutesStatus.SIGNED)
-                                .map(OverdueNotification::unsigned);
-                    case TERM ->
-                        terms.between(due, due).stream()
-                                .filter(it -> it.seat().equals(id))
-                                .findFirst()
-                                .map(this::ending);
-                    default ->
-                        deadlines.missed(type, id).stream()
-                                .filter(it -> it.day().equals(due))
-                                .findFirst()
-                                .map(this::missed);
-                };
+        Optional<NotificationContent> content = switch (type) {
+            case MINUTES ->
+                minutes.find(id)
+                        .filter(it -> it.status() != MinutesStatus.SIGNED)
+                        .map(OverdueNotification::unsigned);
+            case TERM ->
+                terms.between(due, due).stream()
+                        .filter(it -> it.seat().equals(id))
+                        .findFirst()
+                        .map(this::ending);
+            default ->
+                deadlines.missed(type, id).stream()
+                        .filter(it -> it.day().equals(due))
+                        .findFirst()
+                        .map(this::missed);
+        };
         return content.map(it -> it.with(DUE, dates.day(due)));
     }
 

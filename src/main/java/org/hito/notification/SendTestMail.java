@@ -83,7 +83,11 @@ public class SendTestMail implements InputCommand<None, SendTestMail.TestMailReq
      * @param explanation what happened and what to do next, in the caller's language
      * @param detail the server's reply or the technical error, or null if there is none
      */
-    public record TestMailResult(boolean sent, @Nullable String reason, String explanation, @Nullable String detail) {}
+    public record TestMailResult(
+            boolean sent,
+            @Nullable String reason,
+            String explanation,
+            @Nullable String detail) {}
 
     /** The address of the signed-in person, which is the default recipient. */
     public Optional<String> ownAddress() {

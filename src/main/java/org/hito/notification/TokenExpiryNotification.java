@@ -59,8 +59,11 @@ class TokenExpiryNotification implements NotificationKind {
     @OnTheHour
     void warn() {
         // An item is an owner, because the warnings of one transaction share a mail.
-        items.forEach("tokens", tokens.ownersOfExpiring(), it -> new JobItem(it, null), it -> tokens.claimExpiring(it)
-                .forEach(this::warn));
+        items.forEach(
+                "tokens",
+                tokens.ownersOfExpiring(),
+                it -> new JobItem(it, null),
+                it -> tokens.claimExpiring(it).forEach(this::warn));
     }
 
     private void warn(Tokens.TokenSummary token) {

@@ -22,8 +22,7 @@ final class ArchivalPdf {
     private static final String SRGB = "sRGB IEC61966-2.1";
 
     /** PDF/A does not know the PDF/UA identifier, so an extension schema declares it. */
-    private static final String XMP =
-            """
+    private static final String XMP = """
             <?xpacket begin="\uFEFF" id="W5M0MpCehiHzreSzNTczkc9d"?>
             <x:xmpmeta xmlns:x="adobe:ns:meta/">
              <rdf:RDF xmlns:rdf="http://www.w3.org/1999/02/22-rdf-syntax-ns#">

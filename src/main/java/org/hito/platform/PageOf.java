@@ -36,8 +36,10 @@ public record PageOf<T>(List<T> items, @Nullable String next) {
 
     /** Streams the rows of all pages, loading each page lazily. */
     public static <T> Stream<T> all(Function<@Nullable String, PageOf<T>> read) {
-        return Stream.iterate(Optional.of(read.apply(null)), Optional::isPresent, it -> it.map(PageOf::next)
-                        .map(read))
+        return Stream.iterate(
+                        Optional.of(read.apply(null)),
+                        Optional::isPresent,
+                        it -> it.map(PageOf::next).map(read))
                 .flatMap(it -> it.orElseThrow().items().stream());
     }
 

@@ -39,7 +39,8 @@ public final class Rows<T extends Record> implements RowMapper<T> {
      * @param empty whether it may be null
      * @param simple whether the driver reads it without conversion
      */
-    private record Part(String column, JavaType type, @Nullable Rows<?> own, boolean empty, boolean simple) {}
+    private record Part(
+            String column, JavaType type, @Nullable Rows<?> own, boolean empty, boolean simple) {}
 
     private final Constructor<T> constructor;
     private final Part[] parts;

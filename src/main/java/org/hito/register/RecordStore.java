@@ -59,10 +59,13 @@ public final class RecordStore<T extends Record> {
     public T get(String id) {
         String notFound = "problem." + type.name() + "-not-found";
         UUID key = Ids.of(id, notFound);
-        return services.past.readExisting(type.table(), key, () -> where("it.id = ?", key).stream()
-                .filter(this::mayRead)
-                .findFirst()
-                .orElseThrow(() -> new NotFound(notFound)));
+        return services.past.readExisting(
+                type.table(),
+                key,
+                () -> where("it.id = ?", key).stream()
+                        .filter(this::mayRead)
+                        .findFirst()
+                        .orElseThrow(() -> new NotFound(notFound)));
     }
 
     private boolean mayRead(T record) {

@@ -189,8 +189,9 @@ public final class Register<T extends Record> implements Annullable.Source, Gene
     }
 
     private String home(ObjectNode values) {
-        return COLUMN_IN_PATH.matcher(home).replaceAll(it -> values.path(it.group(1))
-                .asString());
+        return COLUMN_IN_PATH
+                .matcher(home)
+                .replaceAll(it -> values.path(it.group(1)).asString());
     }
 
     Class<T> record() {

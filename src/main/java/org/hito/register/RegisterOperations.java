@@ -44,9 +44,10 @@ class RegisterOperations implements OpenApiLocaleCustomizer {
                 .addParametersItem(query("q", new StringSchema()._default("")))
                 .addParametersItem(query("after", new StringSchema()))
                 .addParametersItem(query("limit", new IntegerSchema()));
-        register.ownPage().ifPresent(path -> add(register, path, register.record(), document)
-                .operationId(api.prefix() + "_one")
-                .summary("Read one " + register.annullable().type().replace('-', ' ')));
+        register.ownPage()
+                .ifPresent(path -> add(register, path, register.record(), document)
+                        .operationId(api.prefix() + "_one")
+                        .summary("Read one " + register.annullable().type().replace('-', ' ')));
     }
 
     private static Operation add(Register<?> register, String path, Type response, OpenAPI document) {

@@ -142,18 +142,14 @@ public class RowRemoval {
     }
 
     private List<ForeignKey> keysTo(String table) {
-        return jdbc.sql(
-                        """
+        return jdbc.sql("""
                         SELECT c.conrelid::regclass::text AS child,
                           (SELECT string_agg(attname, ', ' ORDER BY array_position(c.conkey, attnum)) FROM pg_attribute
                            WHERE attrelid = c.conrelid AND attnum = ANY (c.conkey)) AS child_columns,
                           (SELECT string_agg(attname, ', ' ORDER BY array_position(c.confkey, attnum)) FROM pg_attribute
                            WHERE attrelid = c.confrelid AND attnum = ANY (c.confkey)) AS parent_columns
                         FROM pg_constraint c WHERE c.contype = 'f' AND c.confrelid = CAST(? AS regclass) ORDER BY 1, 2
-                        """)
-                .param(table)
-                .query(Rows.of(ForeignKey.class))
-                .list();
+                        """).param(table).query(Rows.of(ForeignKey.class)).list();
     }
 
     private List<Dependent> dependents(Selection rows, StoredRow row) {

@@ -62,25 +62,21 @@ class RowStore {
 
     /** @param selected the select list for the stored row {@code it} */
     <T> T insert(String table, ObjectNode columns, String selected, RowMapper<T> mapper) {
-        String sql =
-                """
+        String sql = """
                 WITH saved AS (INSERT INTO %1$s (%2$s) SELECT %2$s FROM jsonb_populate_record(NULL::%1$s, ?::jsonb) RETURNING *)
                 SELECT %3$s FROM saved it
-                """
-                        .formatted(table, list("", columns), selected);
+                """.formatted(table, list("", columns), selected);
         return jdbc.sql(sql).param(withoutNulls(table, columns)).query(mapper).single();
     }
 
     /** Like {@link #insert}, for some columns of a stored row. */
     <T> T replace(String table, UUID id, ObjectNode columns, String selected, RowMapper<T> mapper) {
-        String sql =
-                """
+        String sql = """
                 WITH saved AS (
                   UPDATE %1$s it SET (%2$s) = ROW (%3$s) FROM jsonb_populate_record(NULL::%1$s, ?::jsonb) sent
                   WHERE it.id = ? RETURNING it.*)
                 SELECT %4$s FROM saved it
-                """
-                        .formatted(table, list("", columns), list("sent.", columns), selected);
+                """.formatted(table, list("", columns), list("sent.", columns), selected);
         return jdbc.sql(sql)
                 .params(withoutNulls(table, columns), id)
                 .query(mapper)
@@ -89,12 +85,10 @@ class RowStore {
 
     /** Returns false if the row already has these values. */
     boolean update(String table, UUID id, ObjectNode columns) {
-        String sql =
-                """
+        String sql = """
                 UPDATE %1$s it SET (%2$s) = ROW (%3$s) FROM jsonb_populate_record(NULL::%1$s, ?::jsonb) sent
                 WHERE it.id = ? AND ROW (%4$s) IS DISTINCT FROM ROW (%3$s)
-                """
-                        .formatted(table, list("", columns), list("sent.", columns), list("it.", columns));
+                """.formatted(table, list("", columns), list("sent.", columns), list("it.", columns));
         return jdbc.sql(sql).params(withoutNulls(table, columns), id).update() > 0;
     }
 
@@ -109,15 +103,12 @@ class RowStore {
     }
 
     private ObjectNode emptyValues(String table) {
-        return (ObjectNode) json.readTree(jdbc.sql(
-                        """
+        return (ObjectNode)
+                json.readTree(jdbc.sql("""
                         SELECT coalesce(jsonb_object_agg(a.attname,
                           CASE t.typcategory WHEN 'A' THEN '[]' WHEN 'B' THEN 'false' ELSE '""' END::jsonb), '{}')::text
                         FROM pg_attribute a JOIN pg_type t ON t.oid = a.atttypid
                         WHERE a.attrelid = CAST(? AS regclass) AND a.attnum > 0 AND a.attnotnull AND t.typcategory IN ('A', 'B', 'S')
-                        """)
-                .param(table)
-                .query(String.class)
-                .single());
+                        """).param(table).query(String.class).single());
     }
 }

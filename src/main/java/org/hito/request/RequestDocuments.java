@@ -82,8 +82,7 @@ class RequestDocuments implements FrozenDocuments, FrozenDocumentRenderer, Froze
 
     /** Oldest first. */
     List<DecidedVote> decided(Collection<UUID> requests) {
-        return jdbc.sql(
-                        """
+        return jdbc.sql("""
                         SELECT p.request, p.item, r.id AS round FROM request_paper p JOIN council_round_view r ON r.item = p.item
                         WHERE p.request = ANY (?) AND r.status = 'CLOSED' ORDER BY p.number
                         """)
@@ -94,8 +93,7 @@ class RequestDocuments implements FrozenDocuments, FrozenDocumentRenderer, Froze
 
     /** Those of the requests on which the council has yet to decide. */
     Set<UUID> awaitingCouncil(Collection<UUID> requests) {
-        return jdbc.sql(
-                        """
+        return jdbc.sql("""
                         SELECT request FROM request_paper p WHERE request = ANY (?)
                           AND NOT EXISTS (SELECT 1 FROM council_round_view r WHERE r.item = p.item AND r.status IN ('CLOSED', 'WITHDRAWN'))
                         """)
@@ -117,8 +115,7 @@ class RequestDocuments implements FrozenDocuments, FrozenDocumentRenderer, Froze
     }
 
     List<RequestDocument> with(DocumentView file) {
-        return jdbc.sql(
-                        """
+        return jdbc.sql("""
                         SELECT p.* FROM request_paper p JOIN request r ON r.id = p.request
                         WHERE r.initiative = ? AND strpos(p.content, ?) > 0
                         """)
@@ -129,8 +126,7 @@ class RequestDocuments implements FrozenDocuments, FrozenDocumentRenderer, Froze
 
     @Override
     public boolean contain(DocumentView document, Instant until) {
-        return jdbc.sql(
-                        """
+        return jdbc.sql("""
                         SELECT EXISTS (SELECT 1 FROM request_paper p JOIN request r ON r.id = p.request
                                        WHERE r.initiative = ? AND strpos(p.content, ?) > 0 AND p.at <= ?)
                         """)
@@ -146,8 +142,7 @@ class RequestDocuments implements FrozenDocuments, FrozenDocumentRenderer, Froze
 
     @Override
     public Set<String> there(Collection<String> paths) {
-        return jdbc.sql(
-                        """
+        return jdbc.sql("""
                         SELECT path FROM (SELECT '/requests/' || request || '/papers/' || number AS path FROM request_paper) it
                         WHERE path = ANY (?)
                         """)

@@ -31,7 +31,12 @@ public class RequestProgress {
      * @param mine whether the current user may do it
      */
     public record Waiting(
-            TaskRow task, String name, List<String> holders, @Nullable Instant due, boolean overdue, boolean mine) {}
+            TaskRow task,
+            String name,
+            List<String> holders,
+            @Nullable Instant due,
+            boolean overdue,
+            boolean mine) {}
 
     /**
      * What a request waits for.

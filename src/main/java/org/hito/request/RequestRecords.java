@@ -104,10 +104,7 @@ class RequestRecords implements RecordDeclaration {
                 List.of(ID, "item"),
                 List.of("number", "submittedAt", "sha256"),
                 Comparison.Match.EACH,
-                rows.of(
-                        "/requests/{id}",
-                        "page",
-                        """
+                rows.of("/requests/{id}", "page", """
                         SELECT p.request AS "requestId", p.request AS page, r.initiative,
                                p.item, p.number, p.at AS "submittedAt",
                                encode(sha256(convert_to(p.content, 'UTF8')), 'hex') AS sha256

@@ -87,20 +87,15 @@ public class RequestTable {
                 .query()
                 .singleRow();
         String prefix = "SOL-" + calendar.today().getYear() + "-";
-        int last = jdbc.sql(
-                        """
+        int last = jdbc.sql("""
                         SELECT coalesce(max(CAST(split_part(reference, '-', 3) AS integer)), 0)
                         FROM request WHERE starts_with(reference, ?)
-                        """)
-                .param(prefix)
-                .query(Integer.class)
-                .single();
+                        """).param(prefix).query(Integer.class).single();
         return prefix + String.format(Locale.ROOT, "%03d", last + 1);
     }
 
     void add(Request request) {
-        jdbc.sql(
-                        """
+        jdbc.sql("""
                         INSERT INTO request (id, initiative, reference, type, definition, name, subject, requester,
                                              started_at, status)
                         VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, 'OPEN')
@@ -129,28 +124,18 @@ public class RequestTable {
 
     /** False if the request is no longer open. */
     boolean end(UUID id, @Nullable String endEvent, String outcome, Instant at) {
-        return change(
-                RequestAuditEvents.ENDED,
-                jdbc.sql(
-                                """
+        return change(RequestAuditEvents.ENDED, jdbc.sql("""
                                 UPDATE request SET status = 'ENDED', end_event = ?, outcome = ?, ended_at = ?
                                 WHERE id = ? AND status = 'OPEN' RETURNING *
-                                """)
-                        .param(endEvent)
-                        .params(outcome, Timestamp.from(at), id));
+                                """).param(endEvent).params(outcome, Timestamp.from(at), id));
     }
 
     /** False if the request was cancelled already. */
     boolean cancel(UUID id, @Nullable String grounds, Instant at) {
-        return change(
-                RequestAuditEvents.CANCELLED,
-                jdbc.sql(
-                                """
+        return change(RequestAuditEvents.CANCELLED, jdbc.sql("""
                                 UPDATE request SET status = 'CANCELLED', grounds = ?, ended_at = coalesce(ended_at, ?)
                                 WHERE id = ? AND status <> 'CANCELLED' RETURNING *
-                                """)
-                        .param(grounds)
-                        .params(Timestamp.from(at), id));
+                                """).param(grounds).params(Timestamp.from(at), id));
     }
 
     private boolean change(String event, JdbcClient.StatementSpec update) {

@@ -58,9 +58,12 @@ public class Requests implements SubjectLoader<Request> {
 
     /** For those who follow the request, and for the council once it has been asked. */
     public Request visible(UUID id) {
-        return asOfReader.readExisting("request", id, () -> table.find(id)
-                .filter(it -> follows(it) || !votes.readable(id).isEmpty())
-                .orElseThrow(() -> new NotFound(NOT_FOUND)));
+        return asOfReader.readExisting(
+                "request",
+                id,
+                () -> table.find(id)
+                        .filter(it -> follows(it) || !votes.readable(id).isEmpty())
+                        .orElseThrow(() -> new NotFound(NOT_FOUND)));
     }
 
     public Request visible(String id) {

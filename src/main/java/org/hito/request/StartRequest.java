@@ -45,7 +45,10 @@ public class StartRequest implements InputCommand<None, StartRequest.NewRequest,
      * @param type the id of the process
      * @param data the answers to its start form
      */
-    public record NewRequest(@Nullable String type, @Nullable String initiative, @Nullable ObjectNode data) {}
+    public record NewRequest(
+            @Nullable String type,
+            @Nullable String initiative,
+            @Nullable ObjectNode data) {}
 
     private final RequestTypes types;
     private final RequestTable table;

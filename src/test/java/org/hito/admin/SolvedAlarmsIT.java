@@ -81,8 +81,9 @@ class SolvedAlarmsIT {
             assertThat(alarms.latest()).isEmpty();
             assertThat(alarms.all()).hasSize(5);
         });
-        community.run(community.person("admin", "ADMINISTRATOR"), () -> assertThat(alarms.latest())
-                .hasSize(3));
+        community.run(
+                community.person("admin", "ADMINISTRATOR"),
+                () -> assertThat(alarms.latest()).hasSize(3));
         found.add(alarm(7, now.plus(Duration.ofDays(1))));
         community.run(
                 auditor,

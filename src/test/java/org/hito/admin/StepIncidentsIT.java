@@ -280,14 +280,10 @@ class StepIncidentsIT extends ReleaseTestBase {
 
     /** The values of the newest entry of this kind. */
     private String logged(String event) {
-        return jdbc.sql(
-                        """
+        return jdbc.sql("""
                         SELECT string_agg(v::text, ' ') FROM audit_value v
                         WHERE (stream, seq) = (SELECT stream, seq FROM audit_entry WHERE event = ? ORDER BY seq DESC LIMIT 1)
-                        """)
-                .param(event)
-                .query(String.class)
-                .single();
+                        """).param(event).query(String.class).single();
     }
 
     private String call(int status, String path, Map<String, ?> body) {

@@ -156,8 +156,9 @@ class PlainRecordRulesTest {
 
         assertThat(tasks.openSteps(fixture.stage))
                 .doesNotContain("plan-meetings", "conclude-encounter", "answer-invitation");
-        assertThat(fixture.bean(Processes.class).node("encounter", event).filter(it -> it.state()
-                        .equals("ACTIVE")))
+        assertThat(fixture.bean(Processes.class)
+                        .node("encounter", event)
+                        .filter(it -> it.state().equals("ACTIVE")))
                 .isEmpty();
         fixture.page("/initiatives/" + fixture.stage.initiative() + "/history");
     }

@@ -55,8 +55,7 @@ import tools.jackson.databind.json.JsonMapper;
 @HitoTest
 class AssessmentTest {
 
-    private static final String FILE =
-            """
+    private static final String FILE = """
             id: %s
             title: Fundación <b>Ñ</b>
             items:

@@ -54,23 +54,21 @@ final class AuditLogTampering {
     AuditLogTampering(JdbcTemplate owner, Random random) {
         this.owner = owner;
         this.random = random;
-        owner.query(
-                """
+        owner.query("""
                 SELECT attrelid::regclass::text, attname, format_type(atttypid, atttypmod) FROM pg_attribute
                 WHERE attrelid IN ('audit_entry'::regclass, 'audit_value'::regclass) AND attnum > 0 AND attname NOT IN ('stream', 'seq')
-                """,
-                row -> {
-                    String table = row.getString(1);
-                    String column = row.getString(2);
-                    String type = row.getString(3);
-                    singles.put(
-                            "other " + column,
-                            (stream, seq) -> at(
-                                    "UPDATE " + table + " SET " + column + " = "
-                                            + OtherValue.of(column, type, random.nextInt(1_000_000)),
-                                    stream,
-                                    seq));
-                });
+                """, row -> {
+            String table = row.getString(1);
+            String column = row.getString(2);
+            String type = row.getString(3);
+            singles.put(
+                    "other " + column,
+                    (stream, seq) -> at(
+                            "UPDATE " + table + " SET " + column + " = "
+                                    + OtherValue.of(column, type, random.nextInt(1_000_000)),
+                            stream,
+                            seq));
+        });
         singles.put("values deleted", (stream, seq) -> at("DELETE FROM audit_value", stream, seq));
         singles.put("entry deleted", (stream, seq) -> at("DELETE FROM audit_entry", stream, seq));
         singles.put("dated back and hashed again", this::datedBack);
@@ -93,31 +91,19 @@ final class AuditLogTampering {
     }
 
     private boolean entriesSwapped(String stream, long seq) {
-        return owner.update(
-                        """
+        return owner.update("""
                         UPDATE audit_entry e SET at = o.at, actor_kind = o.actor_kind, actor = o.actor, event = o.event, leaf = o.leaf,
                           prev = o.prev, hash = o.hash
                         FROM audit_entry o WHERE e.stream = ? AND e.seq IN (?, ?) AND o.stream = e.stream AND o.seq = ? - e.seq
-                        """,
-                        stream,
-                        seq,
-                        seq + 1,
-                        2 * seq + 1)
-                > 0;
+                        """, stream, seq, seq + 1, 2 * seq + 1) > 0;
     }
 
     private boolean valuesSwapped(String stream, long seq) {
-        return owner.update(
-                        """
+        return owner.update("""
                         UPDATE audit_value e SET salt = o.salt, data = o.data
                         FROM audit_value o WHERE e.stream = ? AND e.seq IN (?, ?) AND o.stream = e.stream AND o.seq = ? - e.seq
                           AND o.salt <> e.salt
-                        """,
-                        stream,
-                        seq,
-                        seq + 1,
-                        2 * seq + 1)
-                > 0;
+                        """, stream, seq, seq + 1, 2 * seq + 1) > 0;
     }
 
     /** Tampers with every stream: either several single changes, or one change with valid hashes up to the end of the stream. */
@@ -163,43 +149,40 @@ final class AuditLogTampering {
             made.add(new Change("added at the end", stream, last + 1, Long.MAX_VALUE));
             return;
         }
-        String what =
-                switch (random.nextInt(7)) {
-                    case 0 -> {
-                        entries.subList(which + 1, entries.size()).clear();
-                        yield "end cut off";
-                    }
-                    case 1 -> {
-                        entries.remove(which);
-                        yield "deleted, all behind hashed again";
-                    }
-                    case 2 -> {
-                        entries.add(which, entries.get(random.nextInt(entries.size())));
-                        yield "put in, all behind hashed again";
-                    }
-                    case 3 -> {
-                        Collections.swap(entries, which, which + 1);
-                        yield "swapped, all behind hashed again";
-                    }
-                    case 4 -> {
-                        entries.set(which, dated(one));
-                        yield "dated back, all behind hashed again";
-                    }
-                    case 5 -> {
-                        Entry dated = dated(one);
-                        entries.set(
-                                which,
-                                new Entry(dated.at, one.kind, one.actor, one.event, dated.leaf, new byte[0], "{}"));
-                        yield "emptied and dated back, all behind hashed again";
-                    }
-                    default -> {
-                        owner.update(
-                                "UPDATE audit_stream SET hash = %s WHERE name = ?"
-                                        .formatted(OtherValue.of("hash", "bytea", random.nextInt(1_000))),
-                                stream);
-                        yield "head";
-                    }
-                };
+        String what = switch (random.nextInt(7)) {
+            case 0 -> {
+                entries.subList(which + 1, entries.size()).clear();
+                yield "end cut off";
+            }
+            case 1 -> {
+                entries.remove(which);
+                yield "deleted, all behind hashed again";
+            }
+            case 2 -> {
+                entries.add(which, entries.get(random.nextInt(entries.size())));
+                yield "put in, all behind hashed again";
+            }
+            case 3 -> {
+                Collections.swap(entries, which, which + 1);
+                yield "swapped, all behind hashed again";
+            }
+            case 4 -> {
+                entries.set(which, dated(one));
+                yield "dated back, all behind hashed again";
+            }
+            case 5 -> {
+                Entry dated = dated(one);
+                entries.set(which, new Entry(dated.at, one.kind, one.actor, one.event, dated.leaf, new byte[0], "{}"));
+                yield "emptied and dated back, all behind hashed again";
+            }
+            default -> {
+                owner.update(
+                        "UPDATE audit_stream SET hash = %s WHERE name = ?"
+                                .formatted(OtherValue.of("hash", "bytea", random.nextInt(1_000))),
+                        stream);
+                yield "head";
+            }
+        };
         if (!what.equals("head")) {
             write(stream, from, entries);
         }

@@ -27,8 +27,7 @@ import org.junit.jupiter.api.Test;
 public class ComparedColumnsTest {
 
     /** The SQL condition that table {@code t} is checked column by column. */
-    private static final String OF_RECORDS =
-            """
+    private static final String OF_RECORDS = """
             t.relname IN ('person', 'access_token')
               OR EXISTS (SELECT 1 FROM pg_attribute s WHERE s.attrelid = t.oid AND s.attname = 'row_since')
             """;
@@ -36,8 +35,7 @@ public class ComparedColumnsTest {
     private static final Pattern SET = Pattern.compile("(?:^|, )(\\w+) =");
 
     /** Columns that are also compared, but for which the demo data lack some or all of the values that a test could change. */
-    private static final String WITHOUT_TRIAL =
-            """
+    private static final String WITHOUT_TRIAL = """
             access_token | person name scope expires_at topics areas
             assessment_questionnaire | scheme title title_en content withdrawn
             business_answer | need project encounter
@@ -111,8 +109,7 @@ public class ComparedColumnsTest {
             """;
 
     /** Tables, their columns, and the words with which the manual lists the exception. */
-    private static final String LEFT_OUT =
-            """
+    private static final String LEFT_OUT = """
             actor | organisation name_key kind chain_link size anchor municipality contact why_key joined | an initiative's description of an actor
             actor_commitment | position | positions, versions, search texts and times of recording
             business_anchor business_pull | * | anchor firms
@@ -205,8 +202,7 @@ public class ComparedColumnsTest {
             """;
 
     /** Tables without earlier versions, with the words with which the manual lists them. A name can end with a wildcard. */
-    private static final String OTHER_TABLES =
-            """
+    private static final String OTHER_TABLES = """
             actor_contact* | contacts
             actor_consent_link calendar_address password_link sign_in_link | secret links
             actor_import* spreadsheet_* | uploaded lists of organisations
@@ -250,13 +246,11 @@ public class ComparedColumnsTest {
                 .map(it -> it[0].replace(" ", "|").replace("*", ".*"))
                 .collect(Collectors.joining("|"));
 
-        assertThat(query(
-                        """
+        assertThat(query("""
                         SELECT t.relname FROM pg_class t
                         WHERE t.relnamespace = 'public'::regnamespace AND t.relkind = 'r'
                           AND t.relname !~ '^(act_|audit_|engine_kept_|flyway|past_|person_role_untold)' AND NOT (%s)
-                        """
-                                .formatted(OF_RECORDS)))
+                        """.formatted(OF_RECORDS)))
                 .isNotEmpty()
                 .filteredOn(it -> !it.matches(listed))
                 .isEmpty();
@@ -275,8 +269,9 @@ public class ComparedColumnsTest {
         lines(WITHOUT_TRIAL).forEach(it -> add(known, it[0], List.of(it[1].split(" "))));
         Set<String> compared = Set.copyOf(known);
         Set<String> left = new TreeSet<>();
-        lines(LEFT_OUT).forEach(it -> Arrays.stream(it[0].split(" "))
-                .forEach(table -> add(left, table, List.of(it[1].split(" ")))));
+        lines(LEFT_OUT)
+                .forEach(it ->
+                        Arrays.stream(it[0].split(" ")).forEach(table -> add(left, table, List.of(it[1].split(" ")))));
 
         List<String> columns = columns();
 
@@ -313,15 +308,13 @@ public class ComparedColumnsTest {
 
     /** The columns of the tables of records, without those that identify a row. */
     private static List<String> columns() throws SQLException {
-        return query(
-                """
+        return query("""
                 SELECT t.relname || '.' || a.attname FROM pg_class t JOIN pg_attribute a ON a.attrelid = t.oid
                 WHERE t.relnamespace = 'public'::regnamespace AND t.relkind = 'r' AND a.attnum > 0
                   AND NOT a.attisdropped AND a.attname NOT IN ('id', 'initiative', 'row_since') AND (%s)
                   AND NOT EXISTS (
                     SELECT 1 FROM pg_index i WHERE i.indrelid = t.oid AND i.indisprimary AND a.attnum = ANY (i.indkey))
-                """
-                        .formatted(OF_RECORDS));
+                """.formatted(OF_RECORDS));
     }
 
     private static List<String> query(String sql) throws SQLException {

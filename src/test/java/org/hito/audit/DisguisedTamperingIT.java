@@ -38,49 +38,40 @@ class DisguisedTamperingIT {
 
     /** Each case lists the record kind, the change, and the statement that tries to hide it. */
     @ParameterizedTest
-    @ValueSource(
-            strings = {
-                """
+    @ValueSource(strings = {"""
                 role
                 INSERT INTO person_role SELECT id, 'AUDITOR' FROM person WHERE username = 'secretary'
                 INSERT INTO person_role_untold SELECT id, 'AUDITOR' FROM person WHERE username = 'secretary'
-                """,
-                """
+                """, """
                 earlier-days
                 UPDATE past_begin SET at = past_change()
-                """,
-                """
+                """, """
                 contribution
                 CREATE TEMPORARY TABLE changed AS SELECT c.id, c.organisation AS was, o.id AS other
                   FROM contribution c JOIN organisation o ON o.id <> c.organisation AND o.merged_into IS NULL LIMIT 1
                 UPDATE contribution c SET organisation = other FROM changed WHERE c.id = changed.id
                 UPDATE organisation o SET merged_into = other FROM changed WHERE o.id = was
-                """,
-                """
+                """, """
                 milestone
                 CREATE TEMPORARY TABLE changed AS SELECT m.* FROM initiative_milestone m WHERE status = 'PENDING'
                   AND initiative NOT IN (SELECT initiative FROM initiative_plan_change UNION SELECT initiative FROM creation_arrival) LIMIT 1
                 UPDATE initiative_milestone m SET planned = m.planned + 400 FROM changed c WHERE c.initiative = m.initiative AND c.phase = m.phase
                 INSERT INTO initiative_plan_change (initiative, phase, day_before, day_after, at) SELECT initiative, phase, planned, planned + 400, past_change() FROM changed
-                """,
-                """
+                """, """
                 initiative
                 CREATE TEMPORARY TABLE changed AS SELECT id, director FROM initiative
                   WHERE id NOT IN (SELECT initiative FROM creation_arrival) LIMIT 1
                 UPDATE initiative_milestone SET planned = planned + 400 WHERE initiative IN (SELECT id FROM changed)
                 INSERT INTO creation_arrival (initiative, brought_by, brought_at, confirmation) SELECT id, director, past_change(), 'NONE' FROM changed
-                """,
-                """
+                """, """
                 resolution
                 UPDATE council_round SET grounds = 'Así se acordó', put_off_to = (SELECT id FROM council_session LIMIT 1)
                   WHERE id = (SELECT id FROM council_round WHERE status = 'CLOSED' AND put_off_to IS NULL LIMIT 1)
-                """,
-                """
+                """, """
                 answer
                 UPDATE inbox_entry SET process = 'brought-in', data = '{"false": true}'
                   WHERE id = (SELECT id FROM inbox_entry WHERE process LIKE 'phase-%' AND grounds IS NULL LIMIT 1)
-                """
-            })
+                """})
     void changeDisguisedAsAnIgnoredCaseIsDetected(String changes) throws SQLException {
         String[] lines = changes.strip().replaceAll("\n +", " ").split("\n");
         Collection<Difference> before = records.differences(it -> it.name().equals(lines[0]));

@@ -24,14 +24,10 @@ public final class HoldsAndFindings {
                     post("/api/retention/holds/" + JsonPath.read(made, "$.id") + "/lift")
                             .with(as.person("admin")),
                     hold);
-            String finding = Answer.of(
-                    mvc,
-                    201,
-                    post("/api/findings").with(as.person("auditor")),
-                    """
+            String finding = Answer.of(mvc, 201, post("/api/findings").with(as.person("auditor")), """
                     {"data":{"title":"%1$s","words":"Falta el acta: %1$s","owner":"%2$s","due":"2199-03-01","entry":"system/1"}}
-                    """
-                            .formatted(grounds, as.view("professional").id()));
+                    """.formatted(
+                            grounds, as.view("professional").id()));
             Answer.of(
                     mvc,
                     200,

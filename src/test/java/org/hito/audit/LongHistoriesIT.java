@@ -59,12 +59,10 @@ class LongHistoriesIT {
     void everyHistoryIsLong() {
         searchIndex.indexNewEntries();
         narrow = new RecordCheck(comparisonSources, alarms, jdbc, json, transactions, new MovableClock(), 0);
-        firm = jdbc.queryForObject(
-                """
+        firm = jdbc.queryForObject("""
                 SELECT o.id FROM organisation o WHERE o.merged_into IS NULL AND (SELECT count(*) FROM audit_word w
                   WHERE w.stream = 'system' AND w.event LIKE 'actor.organisation-%' AND w.about @> ARRAY[o.id::text]) > 1 ORDER BY o.name LIMIT 1
-                """,
-                UUID.class);
+                """, UUID.class);
         page = "/actors/" + firm;
     }
 
@@ -100,8 +98,7 @@ class LongHistoriesIT {
 
     @Test
     void entriesNotYetInTheSearchIndexAreStillRead() throws SQLException {
-        asOwner(
-                """
+        asOwner("""
                 WITH gone AS (DELETE FROM audit_word WHERE stream = 'system' AND seq >= (SELECT max(seq) FROM audit_word
                   WHERE stream = 'system' AND event LIKE 'actor.organisation-%%' AND about @> ARRAY['%s']) RETURNING seq)
                 UPDATE audit_word_until SET seq = (SELECT min(seq) - 1 FROM gone) WHERE stream = 'system'

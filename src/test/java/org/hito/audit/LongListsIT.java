@@ -78,8 +78,12 @@ class LongListsIT {
         }
         for (List<String> change :
                 List.of(List.of("amount = 9", "amount = 8"), List.of("kind = 'RECEIVED'", "kind = 'SPENT'"))) {
-            whileChanged("contribution_movement", visible, change.get(0), change.get(1), () -> assertThat(open(ledger))
-                    .contains(WARNING));
+            whileChanged(
+                    "contribution_movement",
+                    visible,
+                    change.get(0),
+                    change.get(1),
+                    () -> assertThat(open(ledger)).contains(WARNING));
         }
         whileUndone(
                 projectExpense,
@@ -103,12 +107,18 @@ class LongListsIT {
         String hidden = letter(fixture, PartialRecordCheck.SHORT, "Foro");
         index.indexNewEntries();
 
-        whileChanged("operation_letter", hidden, "party = 'Otra'", "party = 'Alcaldía'", () -> assertThat(open(letters))
-                .contains(PARTIAL)
-                .doesNotContain(WARNING));
         whileChanged(
-                "operation_letter", visible, "party = 'Otra'", "party = 'Alcaldía'", () -> assertThat(open(letters))
-                        .contains(WARNING));
+                "operation_letter",
+                hidden,
+                "party = 'Otra'",
+                "party = 'Alcaldía'",
+                () -> assertThat(open(letters)).contains(PARTIAL).doesNotContain(WARNING));
+        whileChanged(
+                "operation_letter",
+                visible,
+                "party = 'Otra'",
+                "party = 'Alcaldía'",
+                () -> assertThat(open(letters)).contains(WARNING));
     }
 
     @Test

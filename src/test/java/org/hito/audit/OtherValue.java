@@ -47,14 +47,13 @@ final class OtherValue {
         char letter = LETTERS.charAt(by / 3 % LETTERS.length());
         char other = LETTERS.charAt((by / 3 + 1) % LETTERS.length());
         String at = "1 + %d %% greatest(length(%s), 1)".formatted(by / 7, column);
-        String put =
-                switch (by % 3) {
-                    case 0 -> "'%s' from %s for 0".formatted(letter, at);
-                    case 1 -> "'' from %s for 1".formatted(at);
-                    default ->
-                        "CASE substr(%s, %s, 1) WHEN '%s' THEN '%s' ELSE '%s' END from %s for 1"
-                                .formatted(column, at, letter, other, letter, at);
-                };
+        String put = switch (by % 3) {
+            case 0 -> "'%s' from %s for 0".formatted(letter, at);
+            case 1 -> "'' from %s for 1".formatted(at);
+            default ->
+                "CASE substr(%s, %s, 1) WHEN '%s' THEN '%s' ELSE '%s' END from %s for 1"
+                        .formatted(column, at, letter, other, letter, at);
+        };
         return "CASE WHEN coalesce(%s, '') = '' THEN 'x' ELSE overlay(%s placing %s) END"
                 .formatted(column, column, put);
     }

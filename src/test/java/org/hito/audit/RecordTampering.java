@@ -46,23 +46,21 @@ final class RecordTampering {
         for (int i = 0; i < TRIES; i++) {
             String column = it.columns.get(random.nextInt(it.columns.size()));
             String row = row(it, null);
-            String change =
-                    switch (it.come ? random.nextInt(6) : 2 + random.nextInt(4)) {
-                        case 0 -> "DELETE FROM %s t WHERE %s".formatted(it.table, row);
-                        case 1 -> copy(it, row);
-                        case 2 -> swap(it, column);
-                        case 3 ->
-                            "UPDATE %1$s t SET %2$s = o.%2$s FROM %1$s o WHERE t.%3$s AND o.%4$s AND o.%2$s <> t.%2$s"
-                                    .formatted(it.table, column, row, row(it, column));
-                        default ->
-                            "UPDATE %s t SET %s = %s WHERE %s"
-                                    .formatted(
-                                            it.table,
-                                            column,
-                                            OtherValue.of(
-                                                    "t." + column, type(it.table, column), random.nextInt(1_000_000)),
-                                            row);
-                    };
+            String change = switch (it.come ? random.nextInt(6) : 2 + random.nextInt(4)) {
+                case 0 -> "DELETE FROM %s t WHERE %s".formatted(it.table, row);
+                case 1 -> copy(it, row);
+                case 2 -> swap(it, column);
+                case 3 ->
+                    "UPDATE %1$s t SET %2$s = o.%2$s FROM %1$s o WHERE t.%3$s AND o.%4$s AND o.%2$s <> t.%2$s"
+                            .formatted(it.table, column, row, row(it, column));
+                default ->
+                    "UPDATE %s t SET %s = %s WHERE %s"
+                            .formatted(
+                                    it.table,
+                                    column,
+                                    OtherValue.of("t." + column, type(it.table, column), random.nextInt(1_000_000)),
+                                    row);
+            };
             if (OtherValue.tryChange(owner, () -> owner.update(change) > 0)) {
                 return change;
             }
@@ -92,20 +90,14 @@ final class RecordTampering {
 
     /** Copies the row with another value in the last column of its primary key. */
     private String copy(Compared it, String row) {
-        String key = owner.queryForObject(
-                """
+        String key = owner.queryForObject("""
                 SELECT a.attname FROM pg_index i JOIN pg_attribute a ON a.attrelid = i.indrelid AND a.attnum = i.indkey[i.indnkeyatts - 1]
                 WHERE i.indrelid = ?::regclass AND i.indisprimary
-                """,
-                String.class,
-                it.table);
-        List<String> columns = owner.queryForList(
-                """
+                """, String.class, it.table);
+        List<String> columns = owner.queryForList("""
                 SELECT attname FROM pg_attribute
                 WHERE attrelid = ?::regclass AND attnum > 0 AND NOT attisdropped AND attgenerated = '' AND attidentity = ''
-                """,
-                String.class,
-                it.table);
+                """, String.class, it.table);
         String other = OtherValue.of("t." + key, type(it.table, key), random.nextInt(1_000_000));
         return "INSERT INTO %s (%s) SELECT %s FROM %1$s t WHERE %s"
                 .formatted(

@@ -52,8 +52,7 @@ class RecordTamperingIT {
     private static final int SHARED = 5;
 
     /** Each line lists a table, the record kinds that cover it, the compared columns, and a row condition. */
-    static final String COMPARED =
-            """
+    static final String COMPARED = """
             council_ballot | ballot | vote grounds conditions person cast_at changed_at way | vote IS NOT NULL AND chosen = '[]'
             council_round | resolution question roll | status closed_at ended_by outcome text rule number opened_at in_session second_call rule_version
             council_round | resolution question roll | grounds deadline | (put_off_to IS NULL OR status <> 'HELD') AND NOT in_session
@@ -212,20 +211,16 @@ class RecordTamperingIT {
     void actionsNetworksAndSettingsMatchOnEarlierDays(@Autowired AsOfReader asOfReader, @Autowired Clock clock) {
         Set<String> kinds = Set.of("plan-action", "network", "community-setting", "agreement", "representation");
         for (int daysAgo : List.of(1, 30, 120, 400)) {
-            asOfReader.read(clock.instant().minus(Duration.ofDays(daysAgo)), () -> assertThat(
-                            records.differences(it -> kinds.contains(it.name())))
-                    .isEmpty());
+            asOfReader.read(
+                    clock.instant().minus(Duration.ofDays(daysAgo)),
+                    () -> assertThat(records.differences(it -> kinds.contains(it.name())))
+                            .isEmpty());
         }
     }
 
     @Test
     void forgedPlanActionsAreDetected() throws SQLException {
-        List<String> missed = owning(
-                owner -> Forgeries.missed(
-                        records,
-                        owner,
-                        "plan-action",
-                        """
+        List<String> missed = owning(owner -> Forgeries.missed(records, owner, "plan-action", """
                 UPDATE operation_action SET progress = 99 WHERE progress = 0
                 UPDATE operation_action SET progress = progress - 1 WHERE progress > 0
                 UPDATE operation_action SET status = 'DONE' WHERE status <> 'DONE'
@@ -242,11 +237,7 @@ class RecordTamperingIT {
     void forgedCopiesOfAContributionsExpensesAreDetected() throws SQLException {
         List<String> missed = owning(owner -> {
             owner.execute("SET LOCAL session_replication_role = replica");
-            return Forgeries.missed(
-                    records,
-                    owner,
-                    "spending",
-                    """
+            return Forgeries.missed(records, owner, "spending", """
                     UPDATE project_spending SET payee = 'Constructora Amiga' WHERE contribution IS NOT NULL
                     UPDATE project_spending SET purpose = 'TRAINING' WHERE contribution IS NOT NULL
                     UPDATE project_spending s SET project = p.id FROM project p, project own WHERE s.contribution IS NOT NULL AND own.id = s.project AND p.initiative = own.initiative AND p.id <> own.id
@@ -270,12 +261,10 @@ class RecordTamperingIT {
                 owner.execute("SET LOCAL session_replication_role = replica");
                 Map<String, Object> sheet = owner.queryForMap(
                         "SELECT id, project, number FROM project_sheet WHERE %s IS NOT NULL LIMIT 1".formatted(asked));
-                owner.update(
-                        """
+                owner.update("""
                         UPDATE project_sheet SET content = content || ' ', sha256 = encode(sha256(convert_to(content || ' ', 'UTF8')), 'hex')
                         WHERE id = ?
-                        """,
-                        sheet.get("id"));
+                        """, sheet.get("id"));
                 List<Difference> dossiers = records.differences(it -> it.name().equals("dossier"));
                 return Stream.of(sheet.get("number"), 999)
                         .map(number -> "/projects/%s/sheets/%s".formatted(sheet.get("project"), number))
@@ -295,8 +284,7 @@ class RecordTamperingIT {
         List<String> moved = new ArrayList<>();
         List<Difference> found = owning(owner -> {
             owner.execute("SET LOCAL session_replication_role = replica");
-            Map<String, Object> payment = owner.queryForMap(
-                    """
+            Map<String, Object> payment = owner.queryForMap("""
                     SELECT p.id, p.delivery AS before, (SELECT min(d.id::text)::uuid FROM service_delivery d WHERE d.id <> p.delivery AND d.price_amount IS NOT NULL) AS after
                     FROM service_payment p LIMIT 1
                     """);
@@ -317,8 +305,7 @@ class RecordTamperingIT {
     void renamedOrganisationIsReportedOnThePagesOfItsContributions() throws Exception {
         Map<String, Boolean> told = owning(owner -> {
             owner.execute("SET LOCAL session_replication_role = replica");
-            Map<String, Object> given = owner.queryForMap(
-                    """
+            Map<String, Object> given = owner.queryForMap("""
                     SELECT c.id, c.initiative, c.organisation FROM contribution c JOIN actor a USING (initiative, organisation)
                     JOIN actor_commitment m ON m.actor = a.id AND NOT m.dropped ORDER BY c.id LIMIT 1
                     """);
@@ -341,17 +328,18 @@ class RecordTamperingIT {
                             TreeMap::new));
         });
         assertThat(told.values()).containsExactlyInAnyOrder(true, true, true, false);
-        assertThat(told.keySet()).as("as it stands again").isNotEmpty().allSatisfy(page -> assertThat(
-                        displayedRecordsCheck.on(page).differences())
-                .isEmpty());
+        assertThat(told.keySet())
+                .as("as it stands again")
+                .isNotEmpty()
+                .allSatisfy(page ->
+                        assertThat(displayedRecordsCheck.on(page).differences()).isEmpty());
     }
 
     @Test
     void forgedFirmAndItsEnrolmentAreDetected() throws Exception {
         List<Difference> found = owning(owner -> {
             owner.execute("SET LOCAL session_replication_role = replica");
-            String copy =
-                    """
+            String copy = """
                     INSERT INTO %1$s SELECT (jsonb_populate_record(it, '%2$s')).* FROM %1$s it ORDER BY it.id LIMIT 1
                     """;
             String firm = UUID.randomUUID().toString();
@@ -370,8 +358,7 @@ class RecordTamperingIT {
      * Values that the database owner fills in where the audit log has none, or only implies one by the entry's event. Each
      * line ends with the kind and field that report the change.
      */
-    static final String FILLED =
-            """
+    static final String FILLED = """
             council_round | secret = true | status = 'CLOSED' AND NOT secret | question secret
             council_round | adjourned_until = opened_at + interval '9 days' | status = 'OPEN' | resolution until
             council_round | grounds = 'Nada' | status = 'HELD' AND put_off_to IS NOT NULL | resolution grounds
@@ -447,8 +434,7 @@ class RecordTamperingIT {
     @Test
     void forgedAnnualDocumentIsDetected() throws Exception {
         List<Difference> found = owning(owner -> {
-            owner.update(
-                    """
+            owner.update("""
                     INSERT INTO operation_paper (id, year, kind, number, content, sha256, at)
                     SELECT gen_random_uuid(), year, kind, 99, content, sha256, at FROM operation_paper LIMIT 1
                     """);
@@ -460,9 +446,7 @@ class RecordTamperingIT {
     /** The seat has another holder by now. */
     @Test
     void removedEndDateOfASeatTenureIsDetected() throws Exception {
-        Map<String, Object> seat = owning(
-                owner -> owner.queryForMap(
-                        """
+        Map<String, Object> seat = owning(owner -> owner.queryForMap("""
                 SELECT s.id, s.body, p.username FROM council_tenure t JOIN council_seat s ON s.id = t.seat JOIN person p ON p.id = t.holder
                 WHERE t.until IS NULL AND s.position = 'MEMBER' AND s.firm IS NULL AND t.post IS NULL ORDER BY t.since, s.id LIMIT 1
                 """));
@@ -487,8 +471,7 @@ class RecordTamperingIT {
      * For tables whose rows may be added and deleted legitimately: the rows that must stay, then the kind and field that
      * report their deletion.
      */
-    private static final String GONE =
-            """
+    private static final String GONE = """
             enrolment | status = 'ENROLLED' | enrolment organisation
             business_answer | true | need kind
             operation_founding | thing = 'GROUPS' AND concat('initiative:', initiative) IN (SELECT stream FROM audit_entry WHERE event = 'operation.groups-founded') | initiative foundedAt
@@ -539,8 +522,7 @@ class RecordTamperingIT {
         return untold;
     }
 
-    private static final String CHANGED =
-            """
+    private static final String CHANGED = """
             council_tenure | since = since - 1 | until IS NULL
             council_rule | holds_from = holds_from - 1 | true
             contribution | organisation = (SELECT min(id::text)::uuid FROM organisation), source = 'COOPERATION' | source = 'PRIVATE'

@@ -171,8 +171,8 @@ final class TamperableAuditLog implements AutoCloseable {
     }
 
     List<EraseValues.Occurrence> erase(ErasureTerms words, String... staying) {
-        return java.util.Objects.requireNonNull(
-                transaction().execute(status -> new EraseValues(new JdbcTemplate(application), auditLog, json)
+        return java.util.Objects.requireNonNull(transaction()
+                .execute(status -> new EraseValues(new JdbcTemplate(application), auditLog, json)
                         .erase(words, List.of(staying), Map.of("ground", "REQUEST"))));
     }
 
@@ -218,14 +218,10 @@ final class TamperableAuditLog implements AutoCloseable {
         for (String table : List.of("audit_value", "audit_entry")) {
             asOwner("DELETE FROM " + table + " WHERE stream = ? AND seq > ?", stream.name(), behind);
         }
-        asOwner(
-                """
+        asOwner("""
                 UPDATE audit_stream SET seq = ?, hash = coalesce(
                   (SELECT hash FROM audit_entry WHERE stream = name AND audit_entry.seq = ?), '') WHERE name = ?
-                """,
-                behind,
-                behind,
-                stream.name());
+                """, behind, behind, stream.name());
         append(stream, events);
     }
 

@@ -177,13 +177,11 @@ class HitoBench {
     }
 
     private static String size(JdbcTemplate jdbc) {
-        return jdbc.queryForObject(
-                """
+        return jdbc.queryForObject("""
                 SELECT format('Large chamber: %s initiatives, %s ledger entries, %s organisations, %s audit entries, %s.',
                   (SELECT count(*) FROM initiative), (SELECT count(*) FROM finance_movement), (SELECT count(*) FROM organisation),
                   (SELECT count(*) FROM audit_entry), pg_size_pretty(pg_database_size(current_database())))
-                """,
-                String.class);
+                """, String.class);
     }
 
     private static long checkpoints(Path data) throws IOException {

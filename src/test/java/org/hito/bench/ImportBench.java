@@ -164,14 +164,11 @@ class ImportBench {
                 200,
                 get("/api/forms/define-indicator?initiative=" + initiative).with(director));
         Answer.of(
-                mvc,
-                201,
-                post("/api/initiatives/" + initiative + "/indicators").with(director),
-                """
+                mvc, 201, post("/api/initiatives/" + initiative + "/indicators").with(director), """
                 {"data":{"subject":"CLUSTER","name":"Ventas","unit":"unidades","direction":"UP","area":"SALES",
                  "level":"FINAL","source":"Encuesta","responsible":"%s","frequency":"YEARLY","known":"NO",
                  "targets":[{"value":9000,"by":"2199-01-01"}]}}
-                """
-                        .formatted(JsonPath.<String>read(form, "$.data.responsible")));
+                """.formatted(
+                                JsonPath.<String>read(form, "$.data.responsible")));
     }
 }

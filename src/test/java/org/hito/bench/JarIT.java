@@ -63,9 +63,11 @@ class JarIT {
             assertThat(get(server, style.group(1), "es").body()).contains("--");
             assertThat(get(server, "/first-administrator", "en").body()).contains("First administrator");
             assertThat(get(server, "/actuator/health", "en").body()).contains("UP");
-            await().atMost(Duration.ofMinutes(2)).untilAsserted(() -> assertThat(folder.resolve("data.log"))
-                    .content()
-                    .containsSubsequence("Create the first administrator at /first-administrator", "Hito is ready"));
+            await().atMost(Duration.ofMinutes(2))
+                    .untilAsserted(() -> assertThat(folder.resolve("data.log"))
+                            .content()
+                            .containsSubsequence(
+                                    "Create the first administrator at /first-administrator", "Hito is ready"));
         }
         assertThat(data.resolve("postgres/data/PG_VERSION")).exists();
     }

@@ -46,20 +46,16 @@ class LiveTablesBench {
 
     @Test
     void largeTablesStreamInConstantMemory(@Autowired DatabaseOwnerCredentials database) throws Exception {
-        jdbc.update(
-                """
+        jdbc.update("""
                 INSERT INTO results_measurement (id, indicator, series, value, on_day, source, recorded_by, recorded_at)
                 SELECT gen_random_uuid(), i.id, 1, n, DATE '1950-01-01' + n, md5(n::text), i.responsible, now()
                 FROM generate_series(1, ?) n, (SELECT * FROM results_indicator LIMIT 4) i
-                """,
-                ROWS / 4);
-        jdbc.update(
-                """
+                """, ROWS / 4);
+        jdbc.update("""
                 INSERT INTO project_spending (id, project, amount, spent_on, concept, evidence, recorded_by, recorded_at)
                 SELECT gen_random_uuid(), p.id, n, current_date, md5(n::text), '[]', p.proposer, now()
                 FROM generate_series(1, ?) n, (SELECT * FROM project LIMIT 1) p
-                """,
-                ROWS);
+                """, ROWS);
 
         try (Connection owner = database.connect();
                 Statement statement = owner.createStatement()) {

@@ -17,21 +17,18 @@ final class RecordCopies {
     static final String SERIAL = "SERIAL";
 
     /** The JSON text of copy {@code n}. Ascending ids keep rows in the order of their entries, as real ones are. */
-    private static final String COPY =
-            """
+    private static final String COPY = """
             replace(replace(replace(%s, :id, lpad(to_hex(n), 8, '0') || substr(:id, 9)), :serial, n::text),
               to_json(:day::date)::text, to_json(:day::date - n %% 3650)::text)
             """;
 
-    private static final String ROWS =
-            """
+    private static final String ROWS = """
             INSERT INTO %1$s SELECT copy.* FROM %1$s it, generate_series(1, :copies) n,
               jsonb_populate_record(NULL::%1$s, (%2$s)::jsonb) copy
             WHERE it.id = :id::uuid
             """;
 
-    private static final String ENTRIES =
-            """
+    private static final String ENTRIES = """
             WITH original AS (
               SELECT e.*, v.salt, v.data, s.seq AS last
               FROM audit_entry e JOIN audit_value v USING (stream, seq) JOIN audit_stream s ON s.name = e.stream
@@ -43,8 +40,7 @@ final class RecordCopies {
             head AS (UPDATE audit_stream SET seq = seq + :copies WHERE name = :stream)
             INSERT INTO audit_value (stream, seq, salt, data)
             SELECT stream, last + n, salt, %s FROM original, generate_series(1, :copies) n
-            """
-                    .formatted(COPY.formatted("data"));
+            """.formatted(COPY.formatted("data"));
 
     private final JdbcClient jdbc;
     private final AuditStream stream;

@@ -16,8 +16,7 @@ final class Answers {
      * Fills in the remaining required fields with the first option, today's date, a text, or a number that is valid on the
      * second try.
      */
-    private static final String ANSWER =
-            """
+    private static final String ANSWER = """
             today => {
               for (const field of document.querySelectorAll('#form-fields [aria-required=true]:not([role]):not([type=file])')) {
                 const wrong = field.getAttribute('aria-invalid') === 'true';

@@ -32,8 +32,7 @@ class Axe {
     private static final String SCRIPT = script();
 
     /** Some rules apply only to the page as a whole. */
-    private static final String RUN =
-            """
+    private static final String RUN = """
             async (kinds, [tags, fresh]) => {
               const places = [...new Set(fresh.map(kind => kinds.get(kind)))];
               const where = places.includes(document.documentElement) ? document : { include: places };
@@ -49,8 +48,7 @@ class Axe {
      * is large. For a control: whether it is too small to tap. Also which elements scroll. For the page: its language and
      * title, duplicate ids, heading order, landmarks with the same name, and content outside landmarks.
      */
-    private static final String KINDS =
-            """
+    private static final String KINDS = """
             () => {
               const works = /^(lang|scope|tabindex|autocomplete|headers|aria-(?!label|describedby|controls|owns|hidden))/;
               const points = /^(for|headers|aria-(labelledby|describedby|controls|owns|activedescendant))$/;

@@ -319,7 +319,8 @@ class CarriedRowsTest {
         new StepsClient(money.api, stage)
                 .draft("benchmark-experiences", Map.of("experiences", List.of(Map.of("name", "Sonoma"))));
         Function<UUID, List<String>> offered = person -> creation.as(
-                person, () -> Stream.of("benchmark-experiences.experiences.name", "participants.organisations.name")
+                person,
+                () -> Stream.of("benchmark-experiences.experiences.name", "participants.organisations.name")
                         .flatMap(it -> earlierAnswers
                                 .of(
                                         stage.initiative(),

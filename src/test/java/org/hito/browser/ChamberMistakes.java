@@ -89,10 +89,13 @@ final class ChamberMistakes {
         String wrong = defineIndicator("Empleos");
         String indicator = defineIndicator("Fincas sertificadas");
         String page = "/indicators/" + indicator;
-        correct("indicator", indicator, form -> form.fill("name", "Fincas certificadas")
-                .fill("unit", "fincas")
-                .pick("responsible", colleague)
-                .fill("targets[0].value", "35"));
+        correct(
+                "indicator",
+                indicator,
+                form -> form.fill("name", "Fincas certificadas")
+                        .fill("unit", "fincas")
+                        .pick("responsible", colleague)
+                        .fill("targets[0].value", "35"));
         assertThat(visitor.open(page).text()).contains("Fincas certificadas", colleague);
         assertThat(get(page).path("unit").asString()).isEqualTo("fincas");
         assertThat(get(page).at("/targets/0/value").asInt()).isEqualTo(35);
@@ -100,8 +103,10 @@ final class ChamberMistakes {
         String measurement =
                 enter("/indicators/" + wrong + "/measurements", Map.of("value", 12, "day", today, "source", "Censo"));
         LocalDate day = today.minusDays(9);
-        correct("measurement", measurement, form -> form.pick("indicator", "Fincas certificadas")
-                .fill("day", day.toString()));
+        correct(
+                "measurement",
+                measurement,
+                form -> form.pick("indicator", "Fincas certificadas").fill("day", day.toString()));
         assertThat(get("/indicators/" + wrong).hasNonNull("last")).isFalse();
         assertThat(get(page).path("last").toString()).contains("12", day.toString());
     }

@@ -18,13 +18,11 @@ record CouncilFormStates(CouncilFixture fixture, CouncilCommands councils, Sessi
 
     private record Session(String path, UUID secretary) {}
 
-    private static final String CHOICE =
-            """
+    private static final String CHOICE = """
             {"data":{"title":"Mercado de la misión","text":"Se pide elegir el destino.","about":"OTHER","places":1,
             "options":[{"name":"Chile"},{"name":"Panamá"}],"by":"MOST_VOTES","tie":"NOBODY","way":"SESSION"}}
             """;
-    private static final String WORDING =
-            """
+    private static final String WORDING = """
             {"data":{"title":"Movilizar la moda","discussed":"Se oyó a las empresas.",
             "tasks":[{"text":"Enviar el mapa","name":"Ana Luz","until":"2035-01-31"}]}}
             """;

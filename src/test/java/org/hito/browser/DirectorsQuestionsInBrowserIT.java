@@ -36,18 +36,18 @@ class DirectorsQuestionsInBrowserIT {
     void homePageShowsLateInitiativesWithTheirDelay(@Autowired MovableClock clock) {
         clock.advance(Duration.ofDays(30));
         try (Visitor director = director()) {
-            List<String> late = jdbc.queryForList(
-                    """
+            List<String> late = jdbc.queryForList("""
                     SELECT i.name FROM initiative i JOIN initiative_milestone m ON m.initiative = i.id AND m.phase = i.phase
                     WHERE i.demo AND i.status = 'IN_CREATION' AND m.planned < CAST(past_change() AT TIME ZONE 'America/Bogota' AS date) + 25
-                    """,
-                    String.class);
+                    """, String.class);
             director.open("/");
 
-            assertThat(late).isNotEmpty().allSatisfy(it -> assertThat(director.page
-                            .locator(".status-list > li:has-text('%s')".formatted(it))
-                            .innerText())
-                    .containsPattern("[1-9]\\d* días? hábil(es)? de retraso"));
+            assertThat(late)
+                    .isNotEmpty()
+                    .allSatisfy(it -> assertThat(director.page
+                                    .locator(".status-list > li:has-text('%s')".formatted(it))
+                                    .innerText())
+                            .containsPattern("[1-9]\\d* días? hábil(es)? de retraso"));
         }
     }
 

@@ -148,9 +148,11 @@ class DraftRecoveryIT {
             assertThat(his.page.inputValue(HYPOTHESIS)).isEqualTo("His text\n\nTexto de ella");
 
             String evidence = creation.upload(stage);
-            creation.work(stage, data -> data.retain("hypothesis", "whyHere")
-                    .putArray("evidence")
-                    .add(evidence));
+            creation.work(
+                    stage,
+                    data -> data.retain("hypothesis", "whyHere")
+                            .putArray("evidence")
+                            .add(evidence));
             his.page.fill("textarea[name=whyHere]", "Too late");
             his.press(awaitStatus(his, "closed").locator("button:visible"));
             assertThat(his.page.locator("#late-input").innerText()).contains("Too late");

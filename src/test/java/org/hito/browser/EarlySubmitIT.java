@@ -264,17 +264,13 @@ class EarlySubmitIT {
     /** Waits until the task is completed, and returns the names of the files in its answer. */
     private List<String> submittedFiles() {
         director.page.waitForURL(url -> !url.contains(task));
-        return jdbc.sql(
-                        """
+        return jdbc.sql("""
                         SELECT d.name
                         FROM inbox_entry e
                         CROSS JOIN jsonb_array_elements_text(e.data::jsonb -> 'evidence') WITH ORDINALITY AS f (id, position)
                         JOIN document d ON d.id::text = f.id
                         WHERE e.task = ?
                         ORDER BY f.position
-                        """)
-                .param(task)
-                .query(String.class)
-                .list();
+                        """).param(task).query(String.class).list();
     }
 }

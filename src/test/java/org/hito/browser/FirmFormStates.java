@@ -32,34 +32,27 @@ record FirmFormStates(
         OutcomeQuestionScheduler outcomes) {
 
     private static final String TAX_ID = new TaxId("600100001").toString();
-    private static final String FIRM =
-            """
+    private static final String FIRM = """
             {"data":{"name":"Telares del Sur","taxId":"%s","kind":"FIRM","chainLinks":["MACHINERY"],
             "constituted":true,"municipality":"Medellín"}}
             """;
-    private static final String ENROLMENT =
-            """
+    private static final String ENROLMENT = """
             {"data":{"taxId":"%s","chainLink":"MACHINERY","why":"Hace telares."}}
             """;
-    private static final String SERVICE =
-            """
+    private static final String SERVICE = """
             {"data":{"initiative":"%s","name":"Diagnóstico de telares","line":"%s","charging":"CHARGED",
             "description":"Dos días","price":1000,"currency":"COP"}}
             """;
-    private static final String DELIVERY =
-            """
+    private static final String DELIVERY = """
             {"data":{"service":"%s","firm":"%s","day":"%s","payBy":"%s","notes":"Informe"}}
             """;
-    private static final String NEED =
-            """
+    private static final String NEED = """
             {"data":{"firm":"%s","what":"Exportar","source":"VISIT","saidOn":"%s"}}
             """;
-    private static final String ANSWER =
-            """
+    private static final String ANSWER = """
             {"data":{"answer":"SERVICE","service":"%s","words":"Un diagnóstico","askOn":"%s"}}
             """;
-    private static final String EVENT =
-            """
+    private static final String EVENT = """
             {"data":{"kind":"FAIR","name":"Feria textil","purpose":"Vender","firstDay":"%s","place":"Plaza Mayor",
             "agenda":"8:00 Registro","guests":"ALL"}}
             """;

@@ -421,12 +421,15 @@ class FollowedSourcesTest {
     }
 
     private void pledge(String... purposes) {
-        work("record-commitments", data -> List.of(purposes).forEach(it -> copyRow(data, "commitments")
-                .put("kindOfCommitment", "MONEY")
-                .put("description", it)
-                .put("amount", 50_000_000)
-                .put("currency", "COP")
-                .remove("hoursPerMonth")));
+        work(
+                "record-commitments",
+                data -> List.of(purposes)
+                        .forEach(it -> copyRow(data, "commitments")
+                                .put("kindOfCommitment", "MONEY")
+                                .put("description", it)
+                                .put("amount", 50_000_000)
+                                .put("currency", "COP")
+                                .remove("hoursPerMonth")));
     }
 
     private void withdraw(String purpose) {

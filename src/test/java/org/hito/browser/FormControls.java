@@ -15,8 +15,7 @@ import java.util.stream.Stream;
 final class FormControls {
 
     /** A kind is an action of the server, a choice, a button of a script, a fold, a link to a step or a type of field. */
-    private static final String KIND =
-            """
+    private static final String KIND = """
             it => {
               const own = it.name?.match(/^_[a-z]+/)?.[0];
               if (own === "_action") return `action ${it.value.split(":")[0]}`;
@@ -28,14 +27,11 @@ final class FormControls {
             }
             """;
 
-    private static final String CONTROLS =
-            """
+    private static final String CONTROLS = """
             :is(form:has(#form-fields), .side form)
             :is(button, summary, input, select, textarea, .hf-steps a, .hf-step-ways a)
             :not([type=hidden], [aria-hidden], [hidden], [hidden] *)
-            """
-                    .replaceFirst("\n", " ")
-                    .replace("\n", "");
+            """.replaceFirst("\n", " ").replace("\n", "");
 
     /** Row actions, and the others but "refresh", which needs a press only without script. */
     private static final Pattern ACTION_IN_TEMPLATE =

@@ -86,8 +86,7 @@ class HelpPagesIT {
                 Visitor.withSession(port, new Screen("en", ColorScheme.LIGHT, 1760, true), as.session("director"))) {
             Page page = director.open(scene(Guide.METHOD).path() + "/diagram").page;
             page.waitForFunction("document.querySelector('.diagram').style.getPropertyValue('--diagram-height')");
-            page.evaluate(
-                    """
+            page.evaluate("""
                     () => {
                       document.querySelectorAll('.djs-overlay').forEach(it => it.remove());
                       for (const element of document.querySelectorAll('.djs-element')) {

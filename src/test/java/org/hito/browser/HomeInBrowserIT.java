@@ -73,8 +73,9 @@ class HomeInBrowserIT {
         try (Visitor visitor = Visitor.withSession(port, Screen.PHONE, as.session("director"))) {
             Locator names = visitor.open("/").page.locator(".home-stages :is(p, a) > span");
 
-            assertThat(names.all()).hasSize(10).allSatisfy(it -> assertThat(it.boundingBox().width)
-                    .isGreaterThan(40));
+            assertThat(names.all())
+                    .hasSize(10)
+                    .allSatisfy(it -> assertThat(it.boundingBox().width).isGreaterThan(40));
         }
     }
 

@@ -58,8 +58,7 @@ class ImportInBrowserIT {
 
     @Test
     void asksOnceAboutManyPeriodColumnsOnAPhone() {
-        Map<String, Object> indicator = jdbc.queryForMap(
-                """
+        Map<String, Object> indicator = jdbc.queryForMap("""
                 SELECT r.initiative, r.name FROM results_indicator r JOIN initiative i ON i.id = r.initiative
                 WHERE i.demo AND i.name = 'Energía Eléctrica' ORDER BY r.name LIMIT 1
                 """);

@@ -65,11 +65,7 @@ record InitiativeFormStates(
 
     /** Opens {@code approve-publication}. */
     private void submitThePublicPage(Stage stage) {
-        send(
-                201,
-                stage,
-                "/publications",
-                """
+        send(201, stage, "/publications", """
                 {"data":{"about":"Talleres de moda","next":"Una feria","join":"Escríbanos",
                 "contact":"taller@ejemplo.org","figures":[]}}
                 """);

@@ -73,10 +73,7 @@ class ListPasteIT {
 
     @Test
     void lineBreaksAndMergedCellsOfAWordTableStayInTheirColumns() {
-        director.paste(
-                "analyses[0].title",
-                "Censo\tCámara\t\tCrece\nExporta\nEncuesta\t\t\tFalta agua",
-                """
+        director.paste("analyses[0].title", "Censo\tCámara\t\tCrece\nExporta\nEncuesta\t\t\tFalta agua", """
                 <table><tr><td><p>Censo</p><td rowspan=2><p>Cámara</p><td><td><p>Crece<br>Exporta</p>
                 <tr><td><p>Encuesta</p><td><td><p>Falta agua</p></table>
                 """);

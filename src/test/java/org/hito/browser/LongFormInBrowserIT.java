@@ -44,8 +44,7 @@ class LongFormInBrowserIT {
             director.page.fill("[name='meetings[1].attended']", "Antes");
 
             // the click reloads the fields, and typing continues immediately
-            director.page.evaluate(
-                    """
+            director.page.evaluate("""
                     () => {
                       document.querySelector("#f-meetings-0 .hf-remove").click();
                       document.querySelector("[name=topic]").value = "Mientras tanto";

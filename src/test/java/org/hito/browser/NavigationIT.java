@@ -75,8 +75,7 @@ class NavigationIT {
     void everyReleasedUrlOpensInsideTheInitiative() {
         String initiative = initiative("Energía Eléctrica");
         PlainVisitor visitor = visitor("director");
-        String released =
-                """
+        String released = """
                 years dossier results todos goals communications continuity drill projects groups actors enrolments business-base needs
                 services encounters directory deals networks anchors markets map funding movements commitments statements council direction
                 agreement founding representation requests letters assessments publications history comments diagram migration proof
@@ -91,8 +90,7 @@ class NavigationIT {
 
     @Test
     void aTeamSeesWhenItsCouncilMeetsAndWhyItCannotOpenTheSession() {
-        Map<String, Object> session = jdbc.queryForMap(
-                """
+        Map<String, Object> session = jdbc.queryForMap("""
                 SELECT s.id, s.body, s.place FROM council_session s JOIN initiative i ON i.body = s.body
                 WHERE i.demo AND i.name = 'Construcción' AND s.status <> 'CANCELLED' ORDER BY s.planned DESC LIMIT 1
                 """);

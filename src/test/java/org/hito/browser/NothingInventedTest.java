@@ -87,8 +87,9 @@ class NothingInventedTest {
     void seatsStartEmptyCanStayOpenAndAreShownAsOpen() throws IOException {
         reachTheDesign();
         for (JsonNode data : List.of(new StepsClient(api, stage).data(DESIGN), apiData(DESIGN))) {
-            assertThat(data.path("advisorySeats")).hasSize(9).allSatisfy(it -> assertThat(it.toString())
-                    .isEqualTo("{\"firm\":\"\",\"holder\":\"\"}"));
+            assertThat(data.path("advisorySeats"))
+                    .hasSize(9)
+                    .allSatisfy(it -> assertThat(it.toString()).isEqualTo("{\"firm\":\"\",\"holder\":\"\"}"));
         }
 
         PlainForm design = form(DESIGN)

@@ -68,8 +68,9 @@ class OpenVotePageIT {
 
             page.context().setOffline(false);
             chair.press(".request-failure button");
-            assertThat(fixture.last(council).remarks("", "")).singleElement().satisfies(it -> assertThat(it.grounds())
-                    .isEqualTo(reason));
+            assertThat(fixture.last(council).remarks("", ""))
+                    .singleElement()
+                    .satisfies(it -> assertThat(it.grounds()).isEqualTo(reason));
         }
     }
 

@@ -32,8 +32,7 @@ import org.springframework.test.web.servlet.MockMvc;
 class PasskeyInBrowserIT {
 
     private static final String PASSWORD = "cuatro hitos en marcha";
-    private static final String WITHOUT_VERIFICATION =
-            """
+    private static final String WITHOUT_VERIFICATION = """
             () => {
               const get = navigator.credentials.get.bind(navigator.credentials);
               navigator.credentials.get = ({ publicKey }) => get({ publicKey: { ...publicKey, userVerification: 'discouraged' } });

@@ -46,12 +46,10 @@ class ProjectInBrowserIT {
         boolean recycled = false;
         boolean held = false;
         for (int step = 0; step < MOST_TASKS && !"CLOSED".equals(status()); step++) {
-            Map<String, Object> task = jdbc.queryForMap(
-                    """
+            Map<String, Object> task = jdbc.queryForMap("""
                     SELECT t.id, t.business_key, t.element, t.seat IS NOT NULL AS seat, p.gate FROM inbox_task t JOIN project p ON p.id = t.project
                     WHERE p.name = ? AND t.state = 'OPEN' ORDER BY t.seat NULLS FIRST, t.id LIMIT 1
-                    """,
-                    NAME);
+                    """, NAME);
             if (Boolean.TRUE.equals(task.get("seat"))) {
                 endConsultation(director, String.valueOf(task.get("business_key")));
                 continue;

@@ -135,12 +135,10 @@ class RowEditingIT {
 
     @Test
     void aMeasurementSurvivesALostConnection() {
-        String indicator = jdbc.queryForObject(
-                """
+        String indicator = jdbc.queryForObject("""
         SELECT r.id FROM results_measurement m JOIN results_indicator r ON r.id = m.indicator
           JOIN initiative i ON i.id = r.initiative WHERE i.name LIKE 'Energía%' ORDER BY r.name LIMIT 1
-        """,
-                String.class);
+        """, String.class);
         try (Visitor visitor = director(Screen.DESK, "/indicators/" + indicator)) {
             Page page = visitor.page;
             edit(page.locator(CORRECT).last());

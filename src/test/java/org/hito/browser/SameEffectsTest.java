@@ -383,8 +383,9 @@ class SameEffectsTest {
         send(200, request.path, request.data);
 
         assertThat(pledges())
-                .extracting(it -> it.path("source").asString(), it -> it.path("amount")
-                        .asInt())
+                .extracting(
+                        it -> it.path("source").asString(),
+                        it -> it.path("amount").asInt())
                 .containsExactly(tuple("REGIONAL", 5_000_000));
     }
 
@@ -403,8 +404,10 @@ class SameEffectsTest {
             rows.addObject().put("name", renamed).put("need", "Un sello de origen");
         });
 
-        correct("link-beneficiaries", it -> it.withArray("beneficiaries")
-                .removeIf(row -> !row.path("name").asString().startsWith("Taller")));
+        correct(
+                "link-beneficiaries",
+                it -> it.withArray("beneficiaries")
+                        .removeIf(row -> !row.path("name").asString().startsWith("Taller")));
 
         assertThat(names()).contains("Taller" + suffix).doesNotContain(renamed);
         assertThat(participant(firm).actor().municipality()).isEqualTo("Bello");

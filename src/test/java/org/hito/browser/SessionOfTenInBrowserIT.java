@@ -41,8 +41,7 @@ class SessionOfTenInBrowserIT {
 
     private static final int SEATS = 5;
 
-    private static final String FAIR =
-            """
+    private static final String FAIR = """
             {"data":{"title":"Sede de la feria","text":"Se pide elegir la sede.","about":"OTHER","places":1,
               "options":[{"name":"Plaza Mayor"},{"name":"Itagüí"},{"name":"Rionegro"}],
               "by":"MOST_VOTES","tie":"NOBODY","way":"SESSION"}}

@@ -94,8 +94,9 @@ class SoundPagesIT {
         pages.addAll(otherRoutes(listed));
         pages.add(new Seen("director", "/initiatives/00000000-0000-0000-0000-000000000000", 404));
         pages.add(new Seen("advisor1", "/people", 403));
-        return IntStream.range(0, pages.size()).boxed().flatMap(turn -> screens(turn).stream()
-                .map(screen -> test(pages.get(turn), screen)));
+        return IntStream.range(0, pages.size())
+                .boxed()
+                .flatMap(turn -> screens(turn).stream().map(screen -> test(pages.get(turn), screen)));
     }
 
     @AfterEach

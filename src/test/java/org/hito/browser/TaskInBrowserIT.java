@@ -84,8 +84,7 @@ class TaskInBrowserIT {
     /** Data that the register has about a firm are prefilled, and what the user typed is preserved. */
     @Test
     void choosingAFirmByNamePrefillsItsKnownFields() {
-        Map<String, Object> firm = jdbc.queryForMap(
-                """
+        Map<String, Object> firm = jdbc.queryForMap("""
                 SELECT name, municipality, chain_links[1] AS link FROM organisation
                 WHERE kind = 'FIRM' AND cardinality(chain_links) = 1 AND municipality IS NOT NULL AND merged_into IS NULL ORDER BY name LIMIT 1
                 """);
@@ -110,12 +109,10 @@ class TaskInBrowserIT {
                     .isEqualTo(firm.get("municipality"));
             assertThat(director.page.inputValue("textarea" + at + "whyKey']")).isEqualTo("Arrastra a las demás");
 
-            Map<String, Object> other = jdbc.queryForMap(
-                    """
+            Map<String, Object> other = jdbc.queryForMap("""
                     SELECT name, municipality FROM organisation WHERE kind = 'FIRM' AND merged_into IS NULL AND municipality <> ?
                     ORDER BY name LIMIT 1
-                    """,
-                    firm.get("municipality"));
+                    """, firm.get("municipality"));
             String place = "input" + at + "municipality']";
             choose(director, at, other);
             assertThat(director.page.inputValue(place)).isEqualTo(other.get("municipality"));
@@ -152,16 +149,13 @@ class TaskInBrowserIT {
             director.press("a[href='" + path + "/diagram']");
             director.page.waitForSelector(".diagram .token");
             String model = director.page.getAttribute("[data-diagram]", "data-model-url");
-            assertThat(director.page.evaluate(
-                            """
+            assertThat(director.page.evaluate("""
                             async address => {
                               const mark = (await fetch(address)).headers.get('etag');
                               const again = await fetch(address, { headers: { 'If-None-Match': mark }, cache: 'no-store' });
                               return again.status;
                             }
-                            """,
-                            model))
-                    .isEqualTo(304);
+                            """, model)).isEqualTo(304);
         }
     }
 

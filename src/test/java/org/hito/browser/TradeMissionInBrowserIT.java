@@ -320,15 +320,11 @@ class TradeMissionInBrowserIT {
 
     /** Returns the links in this mission's mails, ordered by firm. */
     private List<String> links(String about) {
-        return jdbc.queryForList(
-                """
+        return jdbc.queryForList("""
                 SELECT substring(m.plain FROM '/firms/[A-Za-z0-9_-]+') FROM notification_mail m JOIN business_question q ON q.contact = m.contact
                 JOIN organisation o ON o.id = q.organisation
                 WHERE q.encounter = ?::uuid AND q.about = ? AND q.asked_at = m.at AND q.closed_at IS NULL ORDER BY o.name
-                """,
-                String.class,
-                mission,
-                about);
+                """, String.class, mission, about);
     }
 
     private int answers() {

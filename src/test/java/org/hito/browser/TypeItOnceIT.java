@@ -300,27 +300,21 @@ class TypeItOnceIT {
 
     private void approve(String initiative) {
         for (String member : List.of("council1", "council2", "council4", "chair")) {
-            jdbc.queryForList(
-                            """
+            jdbc.queryForList("""
                             SELECT r.id::text FROM council_round r JOIN council_item i ON i.id = r.item
                             WHERE i.initiative = ?::uuid AND r.status = 'OPEN'
-                            """,
-                            String.class,
-                            initiative)
-                    .forEach(round -> {
-                        PlainVisitor voter = new PlainVisitor(port, as.session(member)).open("/rounds/" + round);
-                        voter.send(voter.form().choose("vote", "APPROVE"), "");
-                    });
+                            """, String.class, initiative).forEach(round -> {
+                PlainVisitor voter = new PlainVisitor(port, as.session(member)).open("/rounds/" + round);
+                voter.send(voter.form().choose("vote", "APPROVE"), "");
+            });
         }
     }
 
     private List<Map<String, Object>> tasks(String initiative) {
-        return jdbc.queryForList(
-                """
+        return jdbc.queryForList("""
                 SELECT id, form FROM inbox_task
                 WHERE initiative = ?::uuid AND state = 'OPEN' AND seat IS NULL AND form <> 'name-advisers'
-                """,
-                initiative);
+                """, initiative);
     }
 
     /** The actions of the annual plan with their axes. */

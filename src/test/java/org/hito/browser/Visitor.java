@@ -227,8 +227,7 @@ class Visitor implements AutoCloseable {
     }
 
     void pasteWithoutWaiting(String field, String text, String html) {
-        String script =
-                """
+        String script = """
                 (field, [text, html]) => {
                   const clipboardData = new DataTransfer();
                   clipboardData.setData("text/plain", text);

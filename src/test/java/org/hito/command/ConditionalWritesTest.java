@@ -90,9 +90,11 @@ class ConditionalWritesTest {
         accountsAndSettings();
 
         Set<String> routes = new TreeSet<>();
-        mappings.getHandlerMethods().keySet().forEach(route -> route.getMethodsCondition().getMethods().stream()
-                .filter(it -> it == RequestMethod.PUT || it == RequestMethod.PATCH)
-                .forEach(it -> route.getPatternValues().forEach(path -> routes.add(it + " " + path))));
+        mappings.getHandlerMethods()
+                .keySet()
+                .forEach(route -> route.getMethodsCondition().getMethods().stream()
+                        .filter(it -> it == RequestMethod.PUT || it == RequestMethod.PATCH)
+                        .forEach(it -> route.getPatternValues().forEach(path -> routes.add(it + " " + path))));
         assertThat(exercised).isEqualTo(routes);
     }
 

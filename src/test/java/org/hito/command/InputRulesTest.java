@@ -46,7 +46,11 @@ class InputRulesTest {
 
     private static final Pattern SECRET_NAME = Pattern.compile("password|current|token|secret|credential");
 
-    record Values(int count, @Nullable Long size, boolean open, @Nullable LocalDate day) {}
+    record Values(
+            int count,
+            @Nullable Long size,
+            boolean open,
+            @Nullable LocalDate day) {}
 
     @Autowired
     ApplicationContext context;
@@ -204,13 +208,10 @@ class InputRulesTest {
 
     /** Submits a copy of a form that has one date field and no properties. */
     private List<String> accept(String form, String key, String day, @Nullable String stored) {
-        FormSchema schema = FormSchema.read(
-                form + ".form",
-                """
+        FormSchema schema = FormSchema.read(form + ".form", """
                 {"id":"%s","type":"default","components":[
                   {"type":"datetime","subtype":"date","key":"%s","dateLabel":"Día"}]}
-                """
-                        .formatted(form, key));
+                """.formatted(form, key));
         return errors(() -> submission.accept(
                 schema,
                 json.createObjectNode().put(key, day),

@@ -248,29 +248,36 @@ class CouncilPermissionsTest {
         Map<String, Supplier<List<MockHttpServletRequestBuilder>>> acts = new LinkedHashMap<>();
         acts.put("ballot", () -> List.of(sent(put(path + "/ballot"), "{\"data\":{\"vote\":\"APPROVE\"}}")));
         acts.put("recusal", () -> List.of(sent(post(path + "/recusals"), GROUNDS)));
-        acts.put("claim", () -> round.roll().stream()
-                .map(seat -> sent(
-                        post(path + "/recusals"),
-                        "{\"grounds\":\"Su empresa se beneficia\",\"seat\":\"" + seat.seat() + "\"}"))
-                .toList());
-        acts.put("rule", () -> Stream.concat(
-                        round.roll().stream()
-                                .flatMap(seat -> seat.claims().stream())
-                                .map(it -> it.id()),
-                        Stream.of(UUID.randomUUID()))
-                .map(it -> sent(
-                        post(path + "/recusals/" + it + "/ruling"),
-                        "{\"ruling\":\"UPHELD\",\"grounds\":\"He visto los papeles\"}"))
-                .toList());
+        acts.put(
+                "claim",
+                () -> round.roll().stream()
+                        .map(seat -> sent(
+                                post(path + "/recusals"),
+                                "{\"grounds\":\"Su empresa se beneficia\",\"seat\":\"" + seat.seat() + "\"}"))
+                        .toList());
+        acts.put(
+                "rule",
+                () -> Stream.concat(
+                                round.roll().stream()
+                                        .flatMap(seat -> seat.claims().stream())
+                                        .map(it -> it.id()),
+                                Stream.of(UUID.randomUUID()))
+                        .map(it -> sent(
+                                post(path + "/recusals/" + it + "/ruling"),
+                                "{\"ruling\":\"UPHELD\",\"grounds\":\"He visto los papeles\"}"))
+                        .toList());
         for (String plain : List.of("adjourn", "close", "reopen")) {
             acts.put(plain, () -> List.of(sent(post(path + "/" + plain), GROUNDS)));
         }
         acts.put("resume", () -> List.of(post(path + "/resume")));
         acts.put("ask", () -> List.of(sent(post(path + "/questions"), "{\"text\":\"¿Quién paga el estudio?\"}")));
-        acts.put("phone", () -> round.roll().stream()
-                .map(seat ->
-                        sent(post(path + "/phoned-votes"), "{\"vote\":\"APPROVE\",\"seat\":\"" + seat.seat() + "\"}"))
-                .toList());
+        acts.put(
+                "phone",
+                () -> round.roll().stream()
+                        .map(seat -> sent(
+                                post(path + "/phoned-votes"),
+                                "{\"vote\":\"APPROVE\",\"seat\":\"" + seat.seat() + "\"}"))
+                        .toList());
         acts.put(
                 "deadline",
                 () -> List.of(sent(

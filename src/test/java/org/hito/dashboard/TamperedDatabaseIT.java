@@ -70,8 +70,7 @@ class TamperedDatabaseIT {
     /** For the tests that leave alarms or damage behind. */
     private static final int LAST = Order.DEFAULT;
 
-    private static final String ROUND =
-            """
+    private static final String ROUND = """
             (SELECT b.round FROM council_ballot b JOIN council_round r ON r.id = b.round
              WHERE b.vote = 'APPROVE' AND b.withdrawn_at IS NULL AND r.outcome = 'APPROVED' ORDER BY b.round LIMIT 1)""";
 
@@ -250,9 +249,7 @@ class TamperedDatabaseIT {
     @Test
     void changedSignedMinutesAreRefusedAndFailTheirProof(@TempDir Path folder) throws Exception {
         String flip = "UPDATE council_minutes_file SET content = set_byte(content, 99, 255 - get_byte(content, 99))";
-        String[] signed = asOwner(
-                        List.of("ALTER TABLE council_minutes_file DISABLE TRIGGER USER", flip),
-                        """
+        String[] signed = asOwner(List.of("ALTER TABLE council_minutes_file DISABLE TRIGGER USER", flip), """
                         SELECT m.id || ' ' || p.round FROM council_minutes m JOIN council_session_point p ON p.session = m.session
                         WHERE m.status = 'SIGNED' AND p.round IS NOT NULL ORDER BY m.id, p.round LIMIT 1""")
                 .split(" ");
@@ -428,8 +425,7 @@ class TamperedDatabaseIT {
                 List.of(
                         """
                         CREATE TABLE forged AS SELECT stream, seq + 1 AS seq, at, actor_kind, actor, event,
-                          replace(leaf, format('"seq":%%s,', seq), format('"seq":%%s,', seq + 1)) AS leaf, hash AS prev FROM %s AS e"""
-                                .formatted(last),
+                          replace(leaf, format('"seq":%%s,', seq), format('"seq":%%s,', seq + 1)) AS leaf, hash AS prev FROM %s AS e""".formatted(last),
                         """
                         INSERT INTO audit_entry (stream, seq, at, actor_kind, actor, event, leaf, prev, hash)
                         SELECT *, sha256(prev || convert_to(leaf, 'UTF8')) FROM forged""",
@@ -444,8 +440,10 @@ class TamperedDatabaseIT {
             checkpoints.make();
         }
         assertThat(checkpoints.alarms())
-                .extracting(AuditLogAlarm::stream, it -> "" + it.seq(), it -> it.flaw()
-                        .name())
+                .extracting(
+                        AuditLogAlarm::stream,
+                        it -> "" + it.seq(),
+                        it -> it.flaw().name())
                 .contains(tuple(stream, seq, "NOT_SIGNED"));
         assertThat(page("auditor", "/audit/verification"))
                 .contains("No lo escribió Hito", "Instancias que escriben en el historial");
@@ -471,8 +469,7 @@ class TamperedDatabaseIT {
     }
 
     /** Each line lists a table and column that get an unknown constant, a row condition, and the record's page. */
-    private static final String UNKNOWN_CONSTANTS =
-            """
+    private static final String UNKNOWN_CONSTANTS = """
             council_condition | status | true | '/conditions/' || id
             council_ballot | vote | vote IS NOT NULL AND chosen = '[]' | '/rounds/' || round
             council_round | status | status = 'CLOSED' | '/rounds/' || id
@@ -488,8 +485,7 @@ class TamperedDatabaseIT {
             project_decision | outcome | true | '/projects/' || project""";
 
     /** Drops a table's check constraints, as its owner could. */
-    private static final String UNCHECKED =
-            """
+    private static final String UNCHECKED = """
             DO $$ DECLARE it text; BEGIN
               FOR it IN SELECT conname FROM pg_constraint WHERE conrelid = '%1$s'::regclass AND contype = 'c' LOOP
                 EXECUTE 'ALTER TABLE %1$s DROP CONSTRAINT ' || it;
@@ -542,8 +538,7 @@ class TamperedDatabaseIT {
     }
 
     /** Each line lists a change to one row, and the record kind and field that report it. */
-    private static final String FACTS =
-            """
+    private static final String FACTS = """
             council_ballot | grounds = grounds || '.' | grounds IS NOT NULL | ballot grounds
             council_round | text = text || '.' | true | question textHash
             council_round | rule = replace(rule, '1/2', '1/9') | true | question rule
@@ -633,8 +628,7 @@ class TamperedDatabaseIT {
                         List.of(
                                 """
                                 CREATE TABLE was AS SELECT ctid AS place, *, %s AS day
-                                FROM hito_was.council_round WHERE row_since < row_until - interval '2 days' ORDER BY row_until DESC LIMIT 1"""
-                                        .formatted(LAST_DAY),
+                                FROM hito_was.council_round WHERE row_since < row_until - interval '2 days' ORDER BY row_until DESC LIMIT 1""".formatted(LAST_DAY),
                                 "ALTER TABLE hito_was.council_round DISABLE TRIGGER USER",
                                 "UPDATE hito_was.council_round SET text = text || '.' WHERE ctid = (SELECT place FROM was)"),
                         "SELECT id || ' ' || day FROM was")
@@ -668,8 +662,7 @@ class TamperedDatabaseIT {
                         List.of(
                                 """
                                 CREATE TABLE was AS SELECT ctid AS place, *, %s AS day
-                                FROM hito_was.council_round WHERE row_since < row_until - interval '2 days' ORDER BY row_until LIMIT 1"""
-                                        .formatted(LAST_DAY),
+                                FROM hito_was.council_round WHERE row_since < row_until - interval '2 days' ORDER BY row_until LIMIT 1""".formatted(LAST_DAY),
                                 "ALTER TABLE hito_was.council_round DISABLE TRIGGER USER",
                                 "UPDATE hito_was.council_round SET text = text || '.' WHERE ctid = (SELECT place FROM was)"),
                         "SELECT id || ' ' || day FROM was")
@@ -687,8 +680,7 @@ class TamperedDatabaseIT {
 
     @Test
     void changedFormIsReportedOnItsPageAndInAProof(@TempDir Path folder) throws Exception {
-        String change =
-                """
+        String change = """
                 UPDATE act_ge_bytearray SET bytes_ = convert_to(replace(convert_from(bytes_, 'UTF8'), '%s', '%s'), 'UTF8')
                 WHERE name_ LIKE '%%/vote-on-milestone.form'""";
         String[] found = asOwner(
@@ -723,12 +715,9 @@ class TamperedDatabaseIT {
         assertThat(whole.verify().exitCode()).isZero();
         assertThat(whole.text("index.html")).doesNotContain("se modificó fuera de Hito");
 
-        asOwner(
-                List.of(
-                        """
+        asOwner(List.of("""
                         INSERT INTO act_ge_bytearray (id_, rev_, name_, deployment_id_, bytes_)
-                        SELECT 'slipped-in', 1, 'region.txt', id_, 'x' FROM act_re_deployment WHERE name_ = 'hito' LIMIT 1"""),
-                "SELECT 1");
+                        SELECT 'slipped-in', 1, 'region.txt', id_, 'x' FROM act_re_deployment WHERE name_ = 'hito' LIMIT 1"""), "SELECT 1");
         assertThat(records.compare())
                 .as("a file that is no version of anything")
                 .extracting(Difference::kind, Difference::stream)
@@ -737,8 +726,7 @@ class TamperedDatabaseIT {
         assertThat(records.compare()).isEmpty();
     }
 
-    private static final String OPERATION_PAPER =
-            """
+    private static final String OPERATION_PAPER = """
             SELECT '/initiatives/' || y.initiative || '/years/' || y.year || '/papers/' || p.number || ' ' || r.id || ' ' || p.sha256
             FROM was p JOIN operation_year y ON y.id = p.year JOIN council_round r ON r.item = p.item WHERE r.status = 'CLOSED' LIMIT 1""";
 
@@ -748,14 +736,10 @@ class TamperedDatabaseIT {
     @Test
     @AtDepth(Depth.THOROUGH)
     void changedApprovedPlanIsReportedOnPagesAndInTheProof(@TempDir Path folder) throws Exception {
-        String[] paper = asOwner(
-                        List.of(
-                                """
+        String[] paper = asOwner(List.of("""
                                 CREATE TABLE was AS SELECT * FROM operation_paper p WHERE id = (SELECT o.id FROM operation_paper o
                                   JOIN council_round r ON r.item = o.item AND r.status = 'CLOSED'
-                                  WHERE EXISTS (SELECT 1 FROM operation_paper s WHERE s.sha256 = o.sha256 AND s.id <> o.id) ORDER BY o.id LIMIT 1)""",
-                                "ALTER TABLE operation_paper DISABLE TRIGGER USER"),
-                        OPERATION_PAPER)
+                                  WHERE EXISTS (SELECT 1 FROM operation_paper s WHERE s.sha256 = o.sha256 AND s.id <> o.id) ORDER BY o.id LIMIT 1)""", "ALTER TABLE operation_paper DISABLE TRIGGER USER"), OPERATION_PAPER)
                 .split(" ");
         String round = "/rounds/" + paper[1];
         try {
@@ -880,8 +864,7 @@ class TamperedDatabaseIT {
                         """
                         CREATE TABLE was AS SELECT ctid AS place, id, row_since, %s AS day
                         FROM hito_was.initiative WHERE status = 'IN_CREATION' AND row_since < row_until - interval '2 days'
-                        ORDER BY row_until DESC LIMIT 1"""
-                                .formatted(LAST_DAY),
+                        ORDER BY row_until DESC LIMIT 1""".formatted(LAST_DAY),
                         "ALTER TABLE hito_was.initiative DISABLE TRIGGER USER",
                         "UPDATE hito_was.initiative SET status = 'CLOSED' WHERE ctid = (SELECT place FROM was)"),
                 "SELECT day FROM was");
@@ -936,17 +919,13 @@ class TamperedDatabaseIT {
 
     @Test
     void swappedNamesAreReportedWhereThePeopleAppear(@TempDir Path folder) throws Exception {
-        String swap =
-                """
+        String swap = """
                 UPDATE person p SET display_name = o.display_name FROM person o
                 WHERE (p.username, o.username) IN (('council1', 'council2'), ('council2', 'council1'))""";
-        String[] ids = asOwner(
-                        List.of(swap),
-                        """
+        String[] ids = asOwner(List.of(swap), """
                         SELECT concat_ws(' ', p.id, r.id, i.body) FROM person p JOIN council_ballot b ON b.person = p.id
                         JOIN council_round r ON r.id = b.round JOIN council_item i ON i.id = r.item
-                        WHERE p.username = 'council1' AND r.status = 'CLOSED' AND b.vote IS NOT NULL ORDER BY r.id LIMIT 1""")
-                .split(" ");
+                        WHERE p.username = 'council1' AND r.status = 'CLOSED' AND b.vote IS NOT NULL ORDER BY r.id LIMIT 1""").split(" ");
         String warning = "En el historial figura «Beatriz Ochoa Salazar»; aquí figura «Rodrigo Mejía Londoño»";
         assertThat(page("auditor", "/people/" + ids[0])).contains(warning, "Ver el registro");
         for (String page : List.of("/people", "/rounds/" + ids[1], "/bodies/" + ids[2])) {
@@ -990,11 +969,9 @@ class TamperedDatabaseIT {
                 "SELECT 1");
 
         String[] condition = asOwner(
-                        List.of(
-                                """
+                        List.of("""
                                 CREATE TABLE open AS SELECT c.id, c.round, i.initiative, i.body FROM council_condition c
-                                JOIN council_item i ON i.id = c.item WHERE c.status = 'OPEN' AND i.initiative IS NOT NULL ORDER BY c.id LIMIT 1""",
-                                "UPDATE council_condition SET status = 'MET' WHERE id = (SELECT id FROM open)"),
+                                JOIN council_item i ON i.id = c.item WHERE c.status = 'OPEN' AND i.initiative IS NOT NULL ORDER BY c.id LIMIT 1""", "UPDATE council_condition SET status = 'MET' WHERE id = (SELECT id FROM open)"),
                         "SELECT concat_ws(' ', id, round, initiative, body) FROM open")
                 .split(" ");
         assertReportedOn(
@@ -1022,12 +999,9 @@ class TamperedDatabaseIT {
 
     @Test
     void renamedInvoiceIsMarkedOnThePagesOfItsProject() throws Exception {
-        String[] ids = asOwner(
-                        List.of(),
-                        """
+        String[] ids = asOwner(List.of(), """
                         SELECT s.project || ' ' || d.id || ' ' || d.name FROM project_spending s
-                        JOIN document d ON s.evidence LIKE '%' || d.id || '%' ORDER BY d.id LIMIT 1""")
-                .split(" ", 3);
+                        JOIN document d ON s.evidence LIKE '%' || d.id || '%' ORDER BY d.id LIMIT 1""").split(" ", 3);
         String rename = "UPDATE document SET name = '%s' WHERE id = '" + ids[1] + "'";
         asOwner(List.of(rename.formatted("otra.pdf")), "SELECT 1");
         records.compare();
@@ -1042,15 +1016,13 @@ class TamperedDatabaseIT {
     @AtDepth(Depth.THOROUGH)
     void alarmAboutAFileLinksToTheRecordThatUsesIt() throws Exception {
         String flip = "UPDATE document SET content = set_byte(content, 3, 255 - get_byte(content, 3))";
-        String[] invoice = asOwner(
-                        List.of(flip),
-                        """
+        String[] invoice = asOwner(List.of(flip), """
                         SELECT d.id || ' /projects/' || s.project || ' /initiatives/' || d.initiative || '/dossier' FROM project_spending s
-                        JOIN document d ON s.evidence LIKE '%' || d.id || '%' WHERE s.contribution IS NULL ORDER BY d.id LIMIT 1""")
-                .split(" ");
+                        JOIN document d ON s.evidence LIKE '%' || d.id || '%' WHERE s.contribution IS NULL ORDER BY d.id LIMIT 1""").split(" ");
         Map<String, List<String>> files = new TreeMap<>();
-        records.compare().forEach(it -> files.computeIfAbsent(String.valueOf(it.path()), page -> new ArrayList<>())
-                .add(it.ids().get("document")));
+        records.compare()
+                .forEach(it -> files.computeIfAbsent(String.valueOf(it.path()), page -> new ArrayList<>())
+                        .add(it.ids().get("document")));
 
         assertThat(files.get(invoice[1])).contains(invoice[0]);
         assertThat(files.keySet()).anyMatch(it -> it.startsWith("/charges/"));

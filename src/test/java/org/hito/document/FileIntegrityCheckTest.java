@@ -49,12 +49,10 @@ class FileIntegrityCheckTest {
         fixture.completeAllSteps(stage);
         String dossier = "/initiatives/" + stage.initiative() + "/dossier?phase=MOBILISATION&round=1";
         assertThat(page(200, chair, dossier)).contains(EQUAL).doesNotContain(DIFFERS);
-        String file = jdbc.queryForObject(
-                """
+        String file = jdbc.queryForObject("""
                 SELECT d.id::text FROM document d JOIN creation_dossier c ON c.initiative = d.initiative
                 WHERE c.content LIKE '%' || d.id || '%' AND d.initiative = ? LIMIT 1
-                """,
-                String.class, stage.initiative());
+                """, String.class, stage.initiative());
         page(200, chair, "/documents/" + file);
 
         String before = "&at=" + clock.instant();

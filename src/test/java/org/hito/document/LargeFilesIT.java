@@ -106,8 +106,9 @@ class LargeFilesIT {
                             .toList());
 
             // a spreadsheet is parsed in memory, so large ones take turns; this one has too many lines
-            assertThat(inParallel(Depth.of(3, 6), i -> upload("/api/actor-imports", csv)
-                            .statusCode()))
+            assertThat(inParallel(
+                            Depth.of(3, 6),
+                            i -> upload("/api/actor-imports", csv).statusCode()))
                     .containsOnly(413);
             extractsHaveTheirOwnLimit(stage);
             assertThat(server.isAlive()).isTrue();

@@ -71,8 +71,9 @@ class NestedEvidenceTest {
         byte[] mail = mail(attachment("=?utf-8?q?a=C3=B1o.zip?=", zip("bin/instalar.exe", XML)));
 
         assertThatThrownBy(() -> accept("correo.eml", mail))
-                .isInstanceOfSatisfying(ProblemException.class, it -> assertThat(it.args())
-                        .containsExactly("correo.eml › año.zip › bin/instalar.exe"));
+                .isInstanceOfSatisfying(
+                        ProblemException.class,
+                        it -> assertThat(it.args()).containsExactly("correo.eml › año.zip › bin/instalar.exe"));
     }
 
     @ParameterizedTest
@@ -182,11 +183,7 @@ class NestedEvidenceTest {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            quoteCharacter = '`',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
                     <a xmlns='urn:ubl'><b><![CDATA[<?xml version='1.0'?><!DOCTYPE x>]]></b></a> | accepted
                     <!DOCTYPE a [<!ENTITY b 'c'>]><a>&b;</a>                                    | dtd
                     <!DOCTYPE a SYSTEM 'missing.dtd'><a/>                                       | dtd

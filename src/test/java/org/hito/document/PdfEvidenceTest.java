@@ -72,17 +72,15 @@ class PdfEvidenceTest {
         assertThat(verdict(indirect)).isEqualTo("acts");
         assertThat(verdict(Pdfs.compressed(indirect))).isEqualTo("acts");
         assertThat(verdict(encrypted(indirect, "", 256))).isEqualTo("acts");
-        assertThat(verdict(edited(indirect, it -> it.replace("xref\n0 5", "xref\n0 4")
-                        .replaceFirst("\\d{10} 00000 n \ntrailer", "trailer"))))
+        assertThat(verdict(edited(
+                        indirect,
+                        it -> it.replace("xref\n0 5", "xref\n0 4")
+                                .replaceFirst("\\d{10} 00000 n \ntrailer", "trailer"))))
                 .isEqualTo("acts");
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            quoteCharacter = '`',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
                     AFNumber_Format(2, 0, 0, 0, "\\u0024 ", true);          | accepted
                     AFPercent_Keystroke(-1,0)                               | accepted
                     AFSpecial_KeystrokeEx('999.999'); AFTime_Format(0);     | accepted

@@ -160,8 +160,8 @@ public final class LedgerOracle {
     private long pledged(Pledge pledge, Integer year) {
         int first = pledge.due.getYear();
         int last = pledge.expected().getYear();
-        long received = sum(
-                it -> it.pays(pledge) && (year == null || Math.min(last, Math.max(first, it.day.getYear())) == year));
+        long received = sum(it ->
+                it.pays(pledge) && (year == null || Math.min(last, Math.max(first, it.day.getYear())) == year));
         return received + (year == null || year == last ? outstanding(pledge) : 0);
     }
 

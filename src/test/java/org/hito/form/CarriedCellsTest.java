@@ -82,8 +82,9 @@ class CarriedCellsTest {
                 .toList();
 
         assertThat(longest(carry.field())).isGreaterThanOrEqualTo(longest(carry.source()));
-        assertThat(choices.stream().filter(it -> carry.field().options().stream()
-                        .noneMatch(own -> own.value().equals(it))))
+        assertThat(choices.stream()
+                        .filter(it -> carry.field().options().stream()
+                                .noneMatch(own -> own.value().equals(it))))
                 .isEmpty();
     }
 

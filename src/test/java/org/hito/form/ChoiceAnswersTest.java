@@ -22,11 +22,7 @@ class ChoiceAnswersTest {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            quoteCharacter = '`',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
             {}              | a required
             {'a':null}      | a required
             {'a':''}        | a required
@@ -43,11 +39,7 @@ class ChoiceAnswersTest {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            quoteCharacter = '`',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
             {}                    | a required
             {'a':[]}              | a required
             {'a':'YES'}           | a type

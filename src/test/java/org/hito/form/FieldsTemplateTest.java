@@ -91,10 +91,7 @@ class FieldsTemplateTest {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
                     -45000000     | ''             | ''
                     9999          | ''             | ''
                     800000        | 800 mil        | 800 thousand

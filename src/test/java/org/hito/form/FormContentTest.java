@@ -153,10 +153,11 @@ class FormContentTest {
                 .flatMap(it -> proseOutsideLists(it.json()))
                 .toList();
 
-        assertThat(prose).hasSizeGreaterThan(50).allSatisfy(it -> assertThat(
-                        it.at("/validate/maxLength").asInt())
-                .as(it.path("id").asString())
-                .isGreaterThanOrEqualTo(10_000));
+        assertThat(prose)
+                .hasSizeGreaterThan(50)
+                .allSatisfy(it -> assertThat(it.at("/validate/maxLength").asInt())
+                        .as(it.path("id").asString())
+                        .isGreaterThanOrEqualTo(10_000));
     }
 
     private static Stream<JsonNode> proseOutsideLists(JsonNode component) {
@@ -193,8 +194,9 @@ class FormContentTest {
             english.load(file);
         }
         assertThat(new TreeSet<>(english.stringPropertyNames())).isEqualTo(spanish.keySet());
-        assertThat(english.values()).isNotEmpty().noneMatch(text -> text.toString()
-                .isBlank());
+        assertThat(english.values())
+                .isNotEmpty()
+                .noneMatch(text -> text.toString().isBlank());
         assertThat(spanish.values()).isNotEmpty().noneMatch(String::isBlank);
     }
 

@@ -23,11 +23,7 @@ class HiddenAnswersTest {
     }
 
     @ParameterizedTest(name = "{0} with {1} hides: {2}")
-    @CsvSource(
-            delimiter = '|',
-            quoteCharacter = '`',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
             =kind = "A"                       | {'kind':'A'}            | true
             =kind = "A"                       | {'kind':'B'}            | false
             =kind = "A"                       | {}                      | false
@@ -54,11 +50,7 @@ class HiddenAnswersTest {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            quoteCharacter = '`',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
             =t != ""  | {}        | false
             =t != ""  | {'t':'a'} | true
             =t = ""   | {}        | true

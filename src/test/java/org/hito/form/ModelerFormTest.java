@@ -49,9 +49,7 @@ class ModelerFormTest {
 
     @Test
     void harmlessExtrasAreTolerated() {
-        FormSchema form = FormSchema.read(
-                "forms/creation/Form_Review.form",
-                """
+        FormSchema form = FormSchema.read("forms/creation/Form_Review.form", """
                 {"id":"Form_Review","type":"default","versionTag":"2","executionPlatform":"Camunda Platform",
                  "executionPlatformVersion":"7.19.0","components":[
                   {"type":"text","label":"Text view","text":"Hola"},
@@ -73,8 +71,7 @@ class ModelerFormTest {
 
     @Test
     void aCamunda8FormIsAcceptedIfItsComponentsAre() {
-        String form =
-                """
+        String form = """
                 {"id":"review","type":"default","executionPlatform":"Camunda Cloud","executionPlatformVersion":"8.6.0",
                  "schemaVersion":17,"components":[{"type":"textfield","key":"note","label":"Nota"}]}
                 """;

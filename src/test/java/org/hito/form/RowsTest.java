@@ -23,11 +23,7 @@ class RowsTest {
             + "{'type':'textfield','key':'person','label':'P','validate':{'required':true}}]}");
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            quoteCharacter = '`',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
             {}                                                  | actors required
             {'actors':[]}                                       | actors required
             {'actors':null}                                     | actors required

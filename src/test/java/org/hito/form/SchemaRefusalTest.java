@@ -195,11 +195,7 @@ class SchemaRefusalTest {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            quoteCharacter = '`',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
             'id':'sample',                       | ``                                | has no id
             'id':'sample'                        | 'id':'Sample Form'                | letters, digits and hyphens
             'type':'default'                     | 'type':'default','type':'default' | Duplicate
@@ -217,10 +213,12 @@ class SchemaRefusalTest {
 
     @Test
     void rejectsInputThatIsNotAJsonObject() {
-        assertThat(problems("[]")).singleElement().satisfies(p -> assertThat(p.reason())
-                .contains("is not a JSON object"));
-        assertThat(problems("{")).singleElement().satisfies(p -> assertThat(p.reason())
-                .contains("is not valid JSON"));
+        assertThat(problems("[]"))
+                .singleElement()
+                .satisfies(p -> assertThat(p.reason()).contains("is not a JSON object"));
+        assertThat(problems("{"))
+                .singleElement()
+                .satisfies(p -> assertThat(p.reason()).contains("is not valid JSON"));
         assertThat(problems("")).hasSize(1);
     }
 

@@ -115,11 +115,13 @@ class TextAnswersTest {
         String bomb = "a".repeat(19_999) + "!";
 
         assertTimeoutPreemptively(
-                Duration.ofSeconds(2), () -> assertThat(errors(complete(schema, "{'a':'" + bomb + "'}")))
+                Duration.ofSeconds(2),
+                () -> assertThat(errors(complete(schema, "{'a':'" + bomb + "'}")))
                         .containsExactly("a pattern"));
-        assertTimeoutPreemptively(Duration.ofSeconds(2), () -> assertThat(
-                        new FieldPattern("(a+)+$", "a").accepts("a".repeat(50_000) + "!"))
-                .isFalse());
+        assertTimeoutPreemptively(
+                Duration.ofSeconds(2),
+                () -> assertThat(new FieldPattern("(a+)+$", "a").accepts("a".repeat(50_000) + "!"))
+                        .isFalse());
     }
 
     @Test

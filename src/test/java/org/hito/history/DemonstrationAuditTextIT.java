@@ -142,12 +142,13 @@ class DemonstrationAuditTextIT {
         Set<String> constants = constants();
         TreeMap<String, String> unsaid = new TreeMap<>();
         Set<String> events = new HashSet<>();
-        entries().forEach(stream -> initiativeHistory.describe(stream).forEach(it -> {
-            events.add(it.entry().event());
-            if (isUnsaid(it.sentence(), constants)) {
-                unsaid.putIfAbsent(it.entry().event(), it.sentence());
-            }
-        }));
+        entries()
+                .forEach(stream -> initiativeHistory.describe(stream).forEach(it -> {
+                    events.add(it.entry().event());
+                    if (isUnsaid(it.sentence(), constants)) {
+                        unsaid.putIfAbsent(it.entry().event(), it.sentence());
+                    }
+                }));
 
         assertThat(events)
                 .hasSizeGreaterThan(60)
@@ -180,12 +181,13 @@ class DemonstrationAuditTextIT {
         Set<String> constants = constants();
         Set<String> raw = new TreeSet<>();
         Set<String> seen = new HashSet<>();
-        entries().forEach(stream -> stream.stream()
-                .filter(it -> it.data() != null && seen.add(it.event() + " " + it.reference()))
-                .forEach(entry -> lines(erased(entry)).stream()
-                        .filter(it -> isUnnamed(it) || isRaw(it.after(), constants))
-                        .forEach(it -> raw.add(entry.event() + " " + entry.reference() + ": " + it.key() + " = "
-                                + it.label() + ": " + it.after()))));
+        entries()
+                .forEach(stream -> stream.stream()
+                        .filter(it -> it.data() != null && seen.add(it.event() + " " + it.reference()))
+                        .forEach(entry -> lines(erased(entry)).stream()
+                                .filter(it -> isUnnamed(it) || isRaw(it.after(), constants))
+                                .forEach(it -> raw.add(entry.event() + " " + entry.reference() + ": " + it.key() + " = "
+                                        + it.label() + ": " + it.after()))));
 
         assertThat(seen).hasSizeGreaterThan(100).contains("task.submitted answer-invitation:1");
         assertThat(raw).isEmpty();
@@ -213,17 +215,18 @@ class DemonstrationAuditTextIT {
         Set<String> constants = constants();
         Set<String> raw = new TreeSet<>();
         Set<String> seen = new HashSet<>();
-        entries().forEach(stream -> stream.stream()
-                .peek(it -> seen.add(it.event()))
-                .forEach(entry -> lines(entry).stream()
-                        .filter(it -> !TYPED_IDENTIFIERS.contains(it.key()))
-                        .filter(it -> isRaw(it.after(), constants)
-                                || it.after().equals("null")
-                                || OF_PROGRAMS.matcher(it.after()).find()
-                                        && !it.after().matches(".*\\.(pdf|csv)")
-                                || LONG_NUMBER.matcher(it.after()).matches()
-                                        && !it.key().endsWith("taxId"))
-                        .forEach(it -> raw.add(entry.event() + ": " + it.key() + " = " + it.after()))));
+        entries()
+                .forEach(stream -> stream.stream()
+                        .peek(it -> seen.add(it.event()))
+                        .forEach(entry -> lines(entry).stream()
+                                .filter(it -> !TYPED_IDENTIFIERS.contains(it.key()))
+                                .filter(it -> isRaw(it.after(), constants)
+                                        || it.after().equals("null")
+                                        || OF_PROGRAMS.matcher(it.after()).find()
+                                                && !it.after().matches(".*\\.(pdf|csv)")
+                                        || LONG_NUMBER.matcher(it.after()).matches()
+                                                && !it.key().endsWith("taxId"))
+                                .forEach(it -> raw.add(entry.event() + ": " + it.key() + " = " + it.after()))));
 
         assertThat(seen).hasSizeGreaterThan(100).contains("access.refused", "initiative.check-completed");
         assertThat(raw).isEmpty();
@@ -248,12 +251,13 @@ class DemonstrationAuditTextIT {
         Set<String> constants = constants();
         Set<String> raw = new TreeSet<>();
         Set<String> seen = new HashSet<>();
-        entries().forEach(stream -> stream.stream()
-                .filter(it -> it.event().equals("task.submitted") && seen.add(String.valueOf(it.reference())))
-                .flatMap(it -> inside(
-                        form(String.valueOf(Objects.requireNonNull(it.data()).get("task")))))
-                .filter(it -> isRaw(it.line(), constants))
-                .forEach(it -> raw.add(it.path() + " = " + it.line())));
+        entries()
+                .forEach(stream -> stream.stream()
+                        .filter(it -> it.event().equals("task.submitted") && seen.add(String.valueOf(it.reference())))
+                        .flatMap(it -> inside(form(
+                                String.valueOf(Objects.requireNonNull(it.data()).get("task")))))
+                        .filter(it -> isRaw(it.line(), constants))
+                        .forEach(it -> raw.add(it.path() + " = " + it.line())));
 
         assertThat(raw).isEmpty();
         assertThat(seen).hasSizeGreaterThan(30).contains("conclude-encounter:1");
@@ -276,10 +280,11 @@ class DemonstrationAuditTextIT {
             assertThat(kinds)
                     .contains("minutes", "sessions", "contributions", "indicators", "people", "bodies", "years");
         }
-        Depth.sample(List.copyOf(paths.keySet()), 30).forEach(event -> assertThat(
-                        Answer.of(mvc, 200, get(paths.get(event)).with(as.visitor(reader))))
-                .as(event)
-                .isNotEmpty());
+        Depth.sample(List.copyOf(paths.keySet()), 30)
+                .forEach(event -> assertThat(
+                                Answer.of(mvc, 200, get(paths.get(event)).with(as.visitor(reader))))
+                        .as(event)
+                        .isNotEmpty());
         if (person.equals("auditor")) {
             HistoryEntry vote = entries().stream()
                     .flatMap(List::stream)
@@ -342,10 +347,13 @@ class DemonstrationAuditTextIT {
     @Test
     void theHistoryUsesTheSameTaskCaptionsAsTaskLists() {
         Map<String, String> opened = new HashMap<>();
-        entries().forEach(stream -> initiativeHistory.describe(stream).stream()
-                .filter(it -> it.entry().event().equals("task.created"))
-                .forEach(it -> opened.put(
-                        String.valueOf(Objects.requireNonNull(it.entry().data()).get("task")), it.sentence())));
+        entries()
+                .forEach(stream -> initiativeHistory.describe(stream).stream()
+                        .filter(it -> it.entry().event().equals("task.created"))
+                        .forEach(it -> opened.put(
+                                String.valueOf(Objects.requireNonNull(it.entry().data())
+                                        .get("task")),
+                                it.sentence())));
         List<TaskRow> open = tasks
                 .openIn(jdbc.sql("SELECT id FROM initiative").query(UUID.class).list())
                 .stream()
@@ -356,8 +364,10 @@ class DemonstrationAuditTextIT {
         assertThat(open)
                 .extracting(TaskRow::process)
                 .contains("operating-year", "condition-follow-up", "firm-call", "project-gate", "phase-mobilisation");
-        assertThat(open).isNotEmpty().allSatisfy(it -> assertThat(opened.get(it.id()))
-                .contains(titles.say(listed.get(it.id()).textInInitiative())));
+        assertThat(open)
+                .isNotEmpty()
+                .allSatisfy(it -> assertThat(opened.get(it.id()))
+                        .contains(titles.say(listed.get(it.id()).textInInitiative())));
     }
 
     @Test
@@ -419,14 +429,11 @@ class DemonstrationAuditTextIT {
     /** The director can see individual votes on the round's page, and therefore also in the project's history. */
     @Test
     void aProjectsHistoryShowsItsVotesToTheDirector() {
-        Map<String, Object> decided = jdbc.sql(
-                        """
+        Map<String, Object> decided = jdbc.sql("""
                         SELECT i.project, n.director, r.id::text AS round FROM council_round r JOIN council_item i ON i.id = r.item
                         JOIN initiative n ON n.id = i.initiative
                         WHERE i.project IS NOT NULL AND r.status = 'CLOSED' ORDER BY r.closed_at DESC LIMIT 1
-                        """)
-                .query()
-                .singleRow();
+                        """).query().singleRow();
 
         String found = Answer.of(
                 mvc,
@@ -450,8 +457,9 @@ class DemonstrationAuditTextIT {
                 .collect(Collectors.groupingBy(it -> it.entry().event(), TreeMap::new, Collectors.toList()));
         List<List<DescribedEntry>> all = List.copyOf(events.values());
         int first = language.equals("es") ? 0 : 2;
-        List<String> lost =
-                currentUser.as(ActingUser.person(as.view("auditor").id()), () -> IntStream.range(0, all.size())
+        List<String> lost = currentUser.as(
+                ActingUser.person(as.view("auditor").id()),
+                () -> IntStream.range(0, all.size())
                         .filter(at -> at % Depth.of(24, 4) == first)
                         .mapToObj(all::get)
                         .map(it -> Collections.min(it, Comparator.comparing(one -> Sha256.hex(one.sentence())))
@@ -474,16 +482,13 @@ class DemonstrationAuditTextIT {
     /** To an auditor, an entry that is older than the previous one looks as if it was inserted later. */
     @Test
     void timestampsNeverDecreaseWithinAStream() {
-        List<String> back = jdbc.sql(
-                        """
+        List<String> back = jdbc.sql("""
                         SELECT concat_ws(' ', stream, seq, event, 'of', at, 'comes after', before, 'of', since) FROM (
                           SELECT stream, seq, event, at, lag(event) OVER history AS before, lag(at) OVER history AS since
                           FROM audit_entry WHERE xmin::text::bigint <= (SELECT max(xmin::text::bigint) FROM demo_part)
                           WINDOW history AS (PARTITION BY stream ORDER BY seq)) entry
                         WHERE at < since
-                        """)
-                .query(String.class)
-                .list();
+                        """).query(String.class).list();
 
         assertThat(back).isEmpty();
     }
@@ -528,15 +533,10 @@ class DemonstrationAuditTextIT {
 
     /** Returns the entries written while the demo data were created, by stream. Entries that tests add later are excluded. */
     private List<List<HistoryEntry>> entries() {
-        return jdbc
-                .sql(
-                        """
+        return jdbc.sql("""
                         SELECT stream, max(seq) AS last FROM audit_entry
                         WHERE xmin::text::bigint <= (SELECT max(xmin::text::bigint) FROM demo_part) GROUP BY stream
-                        """)
-                .query((row, n) -> Map.entry(row.getString("stream"), row.getLong("last")))
-                .list()
-                .stream()
+                        """).query((row, n) -> Map.entry(row.getString("stream"), row.getLong("last"))).list().stream()
                 .map(it -> entries(new AuditStream(it.getKey()), it.getValue()))
                 .toList();
     }

@@ -51,8 +51,10 @@ class EntryKeysTest {
         }
 
         assertThat(entered).hasSizeGreaterThan(200).contains("standing", "grounds");
-        assertThat(entered).isNotEmpty().allMatch(key -> List.of("entry.data.", "entry.technical.").stream()
-                .anyMatch(it -> words.containsKey(it + key)));
+        assertThat(entered)
+                .isNotEmpty()
+                .allMatch(key -> List.of("entry.data.", "entry.technical.").stream()
+                        .anyMatch(it -> words.containsKey(it + key)));
     }
 
     @Test

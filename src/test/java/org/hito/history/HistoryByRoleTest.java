@@ -280,8 +280,9 @@ class HistoryByRoleTest {
                         HistoryQuery.all(AuditStream.initiative(asked.initiative())), after, PageLimit.MAX))
                 .filter(it -> it.event().startsWith("council.recusal-"))
                 .toList();
-        assertThat(initiativeHistory.describe(recorded)).hasSize(2).allMatch(it -> it.sentence()
-                .contains(name));
+        assertThat(initiativeHistory.describe(recorded))
+                .hasSize(2)
+                .allMatch(it -> it.sentence().contains(name));
         List<HistoryEntry> earlier = recorded.stream()
                 .map(it -> {
                     Map<String, Object> data = new HashMap<>(it.data());

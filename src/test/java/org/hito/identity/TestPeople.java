@@ -35,11 +35,13 @@ public class TestPeople {
 
     /** Returns the person with that username. A missing person is created, with the role that they have in the demo data. */
     public PersonView person(String username) {
-        return people.findByUsername(username).map(Person::view).orElseGet(() -> DemoPeople.all().stream()
-                .filter(it -> it.username().equals(username) && it.role() != null)
-                .findFirst()
-                .map(it -> add(username, it.role()))
-                .orElseGet(() -> add(username)));
+        return people.findByUsername(username)
+                .map(Person::view)
+                .orElseGet(() -> DemoPeople.all().stream()
+                        .filter(it -> it.username().equals(username) && it.role() != null)
+                        .findFirst()
+                        .map(it -> add(username, it.role()))
+                        .orElseGet(() -> add(username)));
     }
 
     public PersonView add(String username, Role... roles) {

@@ -20,10 +20,11 @@ class InitiativeReaderTest {
     void readsWhatTheRepositoryHasStored() {
         List<Initiative> stored = repository.findAll();
 
-        assertThat(stored).hasSizeGreaterThanOrEqualTo(6).allSatisfy(it -> assertThat(
-                        initiativeReader.all(List.of(it.id())))
-                .singleElement()
-                .usingRecursiveComparison()
-                .isEqualTo(it));
+        assertThat(stored)
+                .hasSizeGreaterThanOrEqualTo(6)
+                .allSatisfy(it -> assertThat(initiativeReader.all(List.of(it.id())))
+                        .singleElement()
+                        .usingRecursiveComparison()
+                        .isEqualTo(it));
     }
 }

@@ -123,8 +123,7 @@ class AsOfBeforeCreationIT {
 
     @Test
     void dateBeforeAProcessStartedLinksToTheDiagramsFirstDay() {
-        Map<String, Object> last = jdbc.queryForMap(
-                """
+        Map<String, Object> last = jdbc.queryForMap("""
                 SELECT '/initiatives/' || life.business_key_ || '/diagram/' || p.proc_inst_id_ AS path, p.start_time_ AS at
                 FROM act_hi_procinst p JOIN act_hi_procinst life ON life.proc_inst_id_ = p.root_proc_inst_id_
                 WHERE life.proc_def_key_ = 'initiative-lifecycle' AND p.super_process_instance_id_ = life.proc_inst_id_

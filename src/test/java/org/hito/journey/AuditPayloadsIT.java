@@ -89,8 +89,7 @@ class AuditPayloadsIT {
 
     /** Leaves out the entries that a later start adds. */
     private List<Entry> entriesOfTheDemonstration() {
-        return jdbc.sql(
-                        """
+        return jdbc.sql("""
                         SELECT split_part(stream, ':', 1), e.actor_kind, e.event, v.data
                         FROM audit_entry e JOIN audit_value v USING (stream, seq)
                         WHERE e.xmin::text::bigint <= (SELECT max(xmin::text::bigint) FROM demo_part)

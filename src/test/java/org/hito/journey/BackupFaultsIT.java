@@ -53,8 +53,7 @@ class BackupFaultsIT {
         assertThat(restored.sequences()).containsAllEntriesOf(healthy).containsEntry("initiative_reference", 13L);
 
         // a result that got number 1 again after a restore must count as the latest one
-        restored.sql(
-                """
+        restored.sql("""
                 INSERT INTO business_commitment_result (id, commitment, kept, words, person, at, number) OVERRIDING SYSTEM VALUE
                 SELECT gen_random_uuid(), commitment, 'NO', 'latest', person, past_change() + interval '9 years', 1 FROM business_commitment_result LIMIT 1
                 """);

@@ -65,8 +65,9 @@ class BackupRoundsIT {
             // larger than the pieces in which a backup reads files
             upload(application, initiative, "0123456789".repeat(130_000));
             kept = underLoad(
-                    first, () -> upload(application, register(application).id(), "first round"), () -> first.backup()
-                            .sharingEvidence(nightly));
+                    first,
+                    () -> upload(application, register(application).id(), "first round"),
+                    () -> first.backup().sharingEvidence(nightly));
         }
         Installation second = restore(nightly, "second", kept);
         Map<String, Long> sequences = second.sequences();
@@ -147,13 +148,11 @@ class BackupRoundsIT {
 
     /** The table and a hash of each row. Sessions are not backed up. */
     private static Set<String> rows(Installation installation) throws SQLException {
-        List<String> queries = installation.sql(
-                """
+        List<String> queries = installation.sql("""
                 SELECT format('SELECT %%L || md5(it::text) FROM %%s it', oid::regclass || ' ', oid::regclass) FROM pg_class
                 WHERE relkind = 'r' AND relnamespace IN ('public'::regnamespace, 'hito_was'::regnamespace)
                   AND relname NOT LIKE 'spring_session%%' AND relname NOT IN (%s)
-                """
-                        .formatted(MOVED_BY_RESTORE));
+                """.formatted(MOVED_BY_RESTORE));
         return new HashSet<>(installation.sql(String.join(" UNION ALL ", queries)));
     }
 
@@ -168,9 +167,12 @@ class BackupRoundsIT {
                 null,
                 null,
                 false);
-        return asDirector(application, () -> application
-                .getBean(TransactionTemplate.class)
-                .execute(status -> application.getBean(Initiatives.class).register(data, director)));
+        return asDirector(
+                application,
+                () -> application
+                        .getBean(TransactionTemplate.class)
+                        .execute(
+                                status -> application.getBean(Initiatives.class).register(data, director)));
     }
 
     private void upload(ConfigurableApplicationContext application, UUID initiative, String text) {

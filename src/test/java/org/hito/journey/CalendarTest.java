@@ -59,9 +59,10 @@ class CalendarTest extends ProjectJourney {
                 .containsAll(kept.stream()
                         .map(it -> tuple(it.path("day"), it.path("title")))
                         .toList());
-        assertThat(director).isNotEmpty().allSatisfy(it -> assertThat(
-                        page("director", it.path("path").asString()))
-                .contains(it.path("title").asString().split(",")[0]));
+        assertThat(director)
+                .isNotEmpty()
+                .allSatisfy(it -> assertThat(page("director", it.path("path").asString()))
+                        .contains(it.path("title").asString().split(",")[0]));
     }
 
     private List<JsonNode> sessions(String person) {

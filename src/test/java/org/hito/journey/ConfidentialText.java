@@ -67,14 +67,11 @@ final class ConfidentialText {
                 "/api/search?q=" + MarkedProjects.DEBTOR,
                 "/search?q=" + MarkedRecords.MARK,
                 "/api/search?q=" + MarkedRecords.MARK));
-        jdbc.queryForList(
-                        """
+        jdbc.queryForList("""
                         SELECT '/projects/' || r.about || '/diagram/' || s.process || '/steps/' || s.element
                         FROM engine_process r JOIN engine_process p ON p.root = r.id JOIN engine_step s ON s.process = p.id
                         WHERE r.about = ANY (?) AND r.caller IS NULL AND s.type IN ('userTask', 'callActivity')
-                        """,
-                        String.class,
-                        (Object) projects.toArray(String[]::new))
+                        """, String.class, (Object) projects.toArray(String[]::new))
                 .forEach(paths::add);
         projects.forEach(it -> paths.addAll(List.of(
                 "/projects/" + it + "/gates/4",

@@ -159,9 +159,9 @@ class EveryPageIT {
 
     @Test
     void everyRoleRequestsEveryRoute() {
-        crawlers.forEach((user, crawler) -> routes.forEach(
-                (route, paths) -> assertThat(paths).as(user + " " + route).anyMatch(it -> crawler.requestedKinds()
-                        .contains(ReadablePaths.kind(it)))));
+        crawlers.forEach((user, crawler) -> routes.forEach((route, paths) -> assertThat(paths)
+                .as(user + " " + route)
+                .anyMatch(it -> crawler.requestedKinds().contains(ReadablePaths.kind(it)))));
     }
 
     @Test
@@ -291,9 +291,11 @@ class EveryPageIT {
         List<String> invitation =
                 List.of(encounter + "name", encounter + "place", encounter + "purpose", encounter + "agenda");
 
-        assertThat(confidential.marksByPath("firm")).isNotEmpty().allSatisfy((path, marks) -> assertThat(marks)
-                .as(path)
-                .hasSameElementsAs(path.startsWith("/firm/questions/") ? invitation : listed));
+        assertThat(confidential.marksByPath("firm"))
+                .isNotEmpty()
+                .allSatisfy((path, marks) -> assertThat(marks)
+                        .as(path)
+                        .hasSameElementsAs(path.startsWith("/firm/questions/") ? invitation : listed));
     }
 
     @Test
@@ -310,14 +312,10 @@ class EveryPageIT {
 
     @Test
     void noMailToSomebodyOutsideTheTeamHasConfidentialText() {
-        assertThat(jdbc.queryForList(
-                        """
+        assertThat(jdbc.queryForList("""
                         SELECT p.username FROM notification_mail m JOIN person p ON p.id = m.person
                         WHERE m::text LIKE ? AND p.id NOT IN (SELECT person FROM initiative_member WHERE initiative = ?::uuid)
-                        """,
-                        String.class,
-                        "%" + MarkedRecords.MARK + "%",
-                        markedInitiative))
+                        """, String.class, "%" + MarkedRecords.MARK + "%", markedInitiative))
                 .isEmpty();
     }
 }

@@ -37,13 +37,10 @@ class FirmEventAsOfIT {
 
     @Test
     void asOfPageOfAFirmEventOffersNoCommands() throws Exception {
-        String path = "/encounters/"
-                + jdbc.queryForObject(
-                        """
+        String path = "/encounters/" + jdbc.queryForObject("""
                         SELECT e.id::text FROM encounter e JOIN initiative i ON i.id = e.initiative
                         JOIN encounter_deal d ON d.encounter = e.id WHERE i.demo ORDER BY d.at LIMIT 1
-                        """,
-                        String.class);
+                        """, String.class);
         String form = "href=\"" + path + "/";
 
         assertThat(page(path, "")).contains(form);

@@ -98,10 +98,13 @@ class FormatFourteenIT extends ReleasedScenario {
                         tuple("Feria de Seattle", "BUSINESS_DEVELOPMENT"),
                         tuple("Mesa de catadores", "NETWORKS_COOPERATION"));
 
-        people.work(initiative, any -> true, () -> get("director", "/api/initiatives/" + initiative)
-                .path("phase")
-                .asString()
-                .equals("IMPLEMENTATION"));
+        people.work(
+                initiative,
+                any -> true,
+                () -> get("director", "/api/initiatives/" + initiative)
+                        .path("phase")
+                        .asString()
+                        .equals("IMPLEMENTATION"));
 
         JsonNode priorities = draft(initiative, "prioritise-activities").path("priorities");
         assertThat(rows(priorities, "/activity", "/axis"))
@@ -137,8 +140,10 @@ class FormatFourteenIT extends ReleasedScenario {
                         "Alcaldía de Valleflor",
                         "Corporación de Valleflor");
 
-        people.work(initiative, any -> true, () -> !player.tasks("chair", initiative)
-                .isEmpty());
+        people.work(
+                initiative,
+                any -> true,
+                () -> !player.tasks("chair", initiative).isEmpty());
 
         assertThat(round(player.newestRound(initiative)).at("/item/submission").asInt())
                 .isEqualTo(2);
@@ -152,8 +157,10 @@ class FormatFourteenIT extends ReleasedScenario {
                 as.session("director"), "/initiatives/" + initiative + "/dossier/design-organisation/correction");
 
         assertThat(page).contains("Nubia Cardona", "advisorySeats[8].holder").doesNotContain("Persona por designar");
-        people.work(initiative, any -> true, () -> !player.tasks("chair", initiative)
-                .isEmpty());
+        people.work(
+                initiative,
+                any -> true,
+                () -> !player.tasks("chair", initiative).isEmpty());
     }
 
     @Test

@@ -143,12 +143,15 @@ class FormatOneIT extends ReleasedData {
     @Test
     @Order(Order.DEFAULT + 5)
     void openSessionsCanBeCompletedAfterTheUpgrade() {
-        people.work("", it -> it.path("initiative").isNull(), () -> client.get("chair", "/api/sessions?limit=100")
-                .must(200)
-                .body()
-                .path("items")
-                .valueStream()
-                .allMatch(it -> it.path("status").asString().equals("CLOSED")));
+        people.work(
+                "",
+                it -> it.path("initiative").isNull(),
+                () -> client.get("chair", "/api/sessions?limit=100")
+                        .must(200)
+                        .body()
+                        .path("items")
+                        .valueStream()
+                        .allMatch(it -> it.path("status").asString().equals("CLOSED")));
     }
 
     @ParameterizedTest

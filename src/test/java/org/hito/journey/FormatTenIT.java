@@ -123,8 +123,9 @@ class FormatTenIT extends ReleasedData {
 
         JsonNode result = client.get("chair", round).must(200).body();
         assertThat(result.path("chosen").valueStream().map(JsonNode::asString)).containsExactly("Plaza Mayor");
-        assertThat(result.at("/choice/options").valueStream().map(it -> it.path("votes")
-                        .asInt()))
+        assertThat(result.at("/choice/options")
+                        .valueStream()
+                        .map(it -> it.path("votes").asInt()))
                 .containsExactly(5, 2);
     }
 

@@ -233,8 +233,10 @@ class GateFactsTest extends ProjectJourney {
         next(id, "screen-project");
         next(id, "decide-gate");
         next(id, "formulate-project", RATED_HIGH);
-        IntStream.rangeClosed(1, 9).mapToObj(it -> "advisor" + it).forEach(adviser -> tasks(adviser, id)
-                .forEach(task -> player.complete(adviser, initiative, task, Map.of())));
+        IntStream.rangeClosed(1, 9)
+                .mapToObj(it -> "advisor" + it)
+                .forEach(adviser ->
+                        tasks(adviser, id).forEach(task -> player.complete(adviser, initiative, task, Map.of())));
     }
 
     private static Map<String, JsonNode> with(Map<String, JsonNode> answers) {

@@ -197,8 +197,10 @@ class ImportedInitiativeJourneyTest {
         JsonNode initiative = initiative(id);
         assertThat(initiative.path("status").asString()).isEqualTo("IN_CREATION");
         assertThat(initiative.path("phase").asString()).isEqualTo("STRATEGY");
-        assertThat(initiative.path("milestones").valueStream().map(it -> it.path("status")
-                        .asString()))
+        assertThat(initiative
+                        .path("milestones")
+                        .valueStream()
+                        .map(it -> it.path("status").asString()))
                 .containsExactly("APPROVED", "PENDING", "PENDING", "PENDING");
         assertThat(initiative.at("/milestones/1/planned").asString()).isEqualTo("2027-03-30");
         assertThat(years(id))
@@ -335,8 +337,9 @@ class ImportedInitiativeJourneyTest {
                 .must(422)
                 .body();
 
-        assertThat(problem.path("errors").valueStream().map(it -> it.path("field")
-                        .asString()))
+        assertThat(problem.path("errors")
+                        .valueStream()
+                        .map(it -> it.path("field").asString()))
                 .containsExactly("decidedM2");
         client.post("council1", "/api/initiatives/brought-in", Map.of("data", data))
                 .must(403);
@@ -366,8 +369,7 @@ class ImportedInitiativeJourneyTest {
 
     @Test
     void sheetErrorsNameTheSheetRowAndColumn() {
-        String actors =
-                """
+        String actors = """
                 Nuestros aliados;;
                 Nombre de la organización;Tipo de actor;Municipio
                 Universidad del Sur;Academia;Jericó
@@ -436,8 +438,7 @@ class ImportedInitiativeJourneyTest {
 
     @Test
     void totalRowsAndLeftoverExampleRowsAreNotImported() {
-        String money =
-                """
+        String money = """
                 Quién aporta;Origen;Monto;Moneda;Estado;Disponible desde;Disponible hasta;Destino
                 Universidad Ejemplo;Público regional;50000000;COP;Firmado;2026-01-15;2027-12-31;Laboratorio de catación
                 Alcaldía de Jericó;Público local;20000000;pesos;Pagado;2026;2027;Estudios
@@ -469,11 +470,13 @@ class ImportedInitiativeJourneyTest {
                         initiative.getBytes(StandardCharsets.UTF_8))
                 .must(201)
                 .body();
-        assertThat(wrong.path("faults").valueStream().map(it -> it.path("message")
-                        .asString()))
+        assertThat(wrong.path("faults")
+                        .valueStream()
+                        .map(it -> it.path("message").asString()))
                 .anyMatch(it -> it.contains("en la luna") && it.contains("Ya opera"));
-        assertThat(wrong.path("faults").valueStream().map(it -> it.path("column")
-                        .asString()))
+        assertThat(wrong.path("faults")
+                        .valueStream()
+                        .map(it -> it.path("column").asString()))
                 .isNotEmpty()
                 .noneMatch(it -> it.startsWith("Hito"));
     }
@@ -533,14 +536,15 @@ class ImportedInitiativeJourneyTest {
             if (done.getAsBoolean()) {
                 return;
             }
-            boolean worked = EVERYBODY.stream().anyMatch(person -> player.tasks(person, id).stream()
-                    .findFirst()
-                    .map(task -> {
-                        way.add(task.path("definition").asString());
-                        player.complete(person, id, task, Map.of());
-                        return true;
-                    })
-                    .orElse(false));
+            boolean worked = EVERYBODY.stream()
+                    .anyMatch(person -> player.tasks(person, id).stream()
+                            .findFirst()
+                            .map(task -> {
+                                way.add(task.path("definition").asString());
+                                player.complete(person, id, task, Map.of());
+                                return true;
+                            })
+                            .orElse(false));
             assertThat(worked).as("somebody has something to do after " + way).isTrue();
         }
         throw new AssertionError("It does not get there: " + way);

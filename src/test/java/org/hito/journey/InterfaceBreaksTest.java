@@ -17,8 +17,7 @@ class InterfaceBreaksTest {
     private static final JsonNode RELEASED =
             JsonMapper.shared().readTree(ReleasedInterfaceTest.RELEASE.resolve("openapi.json"));
 
-    private static final String CHANGELOG =
-            """
+    private static final String CHANGELOG = """
             # Changelog
 
             ## 0.8.0
@@ -43,10 +42,7 @@ class InterfaceBreaksTest {
 
     /** A change without a value removes the node. */
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
             /paths/~1api~1search                                 |                    | GET /api/search is gone
             /paths/~1api~1me/get/operationId                     | "me"               | GET /api/me has another operation id
             /paths/~1api~1me/get/responses/200                   |                    | GET /api/me 200 is gone

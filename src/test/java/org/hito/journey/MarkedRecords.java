@@ -65,14 +65,10 @@ final class MarkedRecords {
 
     /** Until the closing, only those who may vote read it. */
     private void proposedCondition() {
-        String round = keep(
-                "rounds",
-                jdbc.queryForObject(
-                        """
+        String round = keep("rounds", jdbc.queryForObject("""
                         SELECT r.id::text FROM council_round r JOIN council_item i ON i.id = r.item JOIN initiative n ON n.id = i.initiative
                         WHERE r.status = 'OPEN' AND n.name = 'Construcción'
-                        """,
-                        String.class));
+                        """, String.class));
         Map<String, String> condition =
                 Map.of("text", PROPOSAL, "due", TestClock.today().plusDays(60).toString());
         client.put(

@@ -355,8 +355,9 @@ class ProjectJourneyTest extends InitiativeJourney {
         vote(id, "APPROVE");
         UnpackedProof proof = UnpackedProof.of(client.bytes("chair", "/api/rounds/" + round + "/proof.zip"), folder);
         List<String> documents = sheet.path("documents").findValuesAsString("id");
-        assertThat(documents).isNotEmpty().allSatisfy(file -> assertThat(proof.files())
-                .anyMatch(it -> it.startsWith("files/" + file)));
+        assertThat(documents)
+                .isNotEmpty()
+                .allSatisfy(file -> assertThat(proof.files()).anyMatch(it -> it.startsWith("files/" + file)));
         String readable = proof.text(proof.files().stream()
                 .filter(it -> it.startsWith("papers/") && it.endsWith(".es.html"))
                 .findFirst()

@@ -75,10 +75,12 @@ class QuestionsOfTheMethodTest {
         });
         fixture.council(stage, Vote.APPROVE);
         fixture.workUntil(stage, "review-factors");
-        fixture.workOn(stage, "review-factors", data -> ((ObjectNode)
-                        data.path("factors").get(3))
-                .put("rating", "POOR")
-                .put("evidence", "El programa se quedó sin presupuesto"));
+        fixture.workOn(
+                stage,
+                "review-factors",
+                data -> ((ObjectNode) data.path("factors").get(3))
+                        .put("rating", "POOR")
+                        .put("evidence", "El programa se quedó sin presupuesto"));
         firmMeasured();
         fixture.workOn(
                 stage, "evaluate-year", data -> data.put("results", "Doce talleres venden por primera vez fuera"));
@@ -113,19 +115,13 @@ class QuestionsOfTheMethodTest {
 
     @Test
     void servicePagesShowServicesAndDeliveryNotes() {
-        String service = made(
-                "/services",
-                """
+        String service = made("/services", """
                 "initiative":"%s","name":"Primer envío al exterior","line":"MARKET_ACCESS","charging":"FREE","description":"Con quien ya exporta"
-                """
-                        .formatted(stage.initiative()));
+                """.formatted(stage.initiative()));
         String firm = made("/actors", "\"name\":\"Taller %s\",%s".formatted(UUID.randomUUID(), KnownFirm.JSON));
-        made(
-                "/service-deliveries",
-                """
+        made("/service-deliveries", """
                 "service":"%s","firm":"%s","day":"%s","notes":"Vendió doce millones en Quito"
-                """
-                        .formatted(service, firm, calendar.today()));
+                """.formatted(service, firm, calendar.today()));
 
         page(path + "/services").contains("Primer envío al exterior");
         page("/services/" + service).contains("Vendió doce millones en Quito");
@@ -141,8 +137,7 @@ class QuestionsOfTheMethodTest {
 
     @Test
     void resultsAndYearPagesShowTheEvaluationDesign() {
-        String design =
-                """
+        String design = """
                 {"data":{"initiativeWhat":"La red de compras","initiativeCriteria":"Que dure","initiativeBaseline":"Censo de talleres",
                   "initiativeLevel":"FINAL","clusterWhat":"El empleo formal","clusterCriteria":"Que dure",
                   "clusterBaseline":"Censo de talleres","clusterLevel":"FINAL"}}
@@ -189,9 +184,7 @@ class QuestionsOfTheMethodTest {
     @Test
     void representationIsListedAndForgedVersionsAreDetected(
             @Autowired RecordCheck records, @Autowired JdbcTemplate jdbc, @Autowired TransactionTemplate transaction) {
-        made(
-                path + "/representation",
-                """
+        made(path + "/representation", """
                 "topic":"Arancel del hilo","forum":"Ministerio de Comercio","mandate":"El Consejo Asesor",
                 "generalInterest":"Toda la cadena compra más barato","position":"Bajarlo a la mitad","outcome":"UNDER_WAY"
                 """);
@@ -207,12 +200,9 @@ class QuestionsOfTheMethodTest {
 
     @Test
     void communicationsPageShowsAudienceChannelMessageAndReach() {
-        made(
-                path + "/communications",
-                """
+        made(path + "/communications", """
                 "audience":"ECONOMIC_PRESS","means":["INTERVIEWS"],"told":"Qué cambia para la región","day":"%s","reach":4200
-                """
-                        .formatted(calendar.today()));
+                """.formatted(calendar.today()));
 
         page(path + "/communications")
                 .contains("Prensa económica", "Entrevistas", "Qué cambia para la región", "4.200");
@@ -276,19 +266,16 @@ class QuestionsOfTheMethodTest {
                 200,
                 get("/api/forms/define-indicator?initiative=" + stage.initiative())
                         .with(as.person(stage.director())));
-        String id = made(
-                path + "/indicators",
-                """
+        String id = made(path + "/indicators", """
                 "subject":"%s","name":"%s","unit":"talleres","direction":"UP","area":"EXPORTS","level":"FINAL","source":"Encuesta",
                 "responsible":"%s","frequency":"YEARLY","known":"YES","baseline":10,"baselineDate":"%s",
                 "baselineSource":"Censo de talleres","targets":[{"value":30,"by":"%s"}]
-                """
-                        .formatted(
-                                subject,
-                                name,
-                                JsonPath.<String>read(form, "$.data.responsible"),
-                                today.minusYears(1),
-                                today.plusYears(1)));
+                """.formatted(
+                        subject,
+                        name,
+                        JsonPath.<String>read(form, "$.data.responsible"),
+                        today.minusYears(1),
+                        today.plusYears(1)));
         made(
                 "/indicators/" + id + "/measurements",
                 "\"day\":\"%s\",\"value\":22,\"source\":\"Encuesta\"".formatted(today));

@@ -189,7 +189,8 @@ public final class ReadablePaths {
         Set<String> models = new HashSet<>();
         walk(
                 processes.computeIfAbsent(
-                        initiative, it -> client.get("auditor", "/api/initiatives/" + it + "/processes")
+                        initiative,
+                        it -> client.get("auditor", "/api/initiatives/" + it + "/processes")
                                 .must(200)
                                 .body()),
                 node -> {

@@ -143,9 +143,10 @@ abstract class ReleasedData {
         people = new ReleasedWork(client, player);
         for (String person : ReleasedWork.EVERYBODY) {
             for (JsonNode task : people.tasks(person, it -> true)) {
-                forms.computeIfAbsent(task.path("definition").asString(), it -> client.get(
-                                person, "/api/tasks/" + task.path("id").asString() + "/form")
-                        .status());
+                forms.computeIfAbsent(
+                        task.path("definition").asString(),
+                        it -> client.get(person, "/api/tasks/" + task.path("id").asString() + "/form")
+                                .status());
             }
         }
         totals = ReleasedTotals.read(commit(), jdbc, client, LocalDate.now(communityClock));

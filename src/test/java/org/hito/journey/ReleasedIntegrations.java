@@ -234,10 +234,13 @@ abstract class ReleasedIntegrations extends ReleasedData {
                 cocoa,
                 onlyTask("secretary", cocoa, "legal-review"),
                 Map.of("opinion", ProjectJourney.of("Sin reparos")));
-        people.work(cocoa, any -> true, () -> get("director", "/api/initiatives/" + cocoa)
-                .path("phase")
-                .asString()
-                .equals("STRUCTURING"));
+        people.work(
+                cocoa,
+                any -> true,
+                () -> get("director", "/api/initiatives/" + cocoa)
+                        .path("phase")
+                        .asString()
+                        .equals("STRUCTURING"));
 
         assertThat(get("auditor", "/api/initiatives/" + cocoa + "/dossier").toString())
                 .contains("Sin reparos");

@@ -116,8 +116,10 @@ abstract class ReleasedRegion {
         String project = player.propose("director", initiative, Map.of());
         String path = "/api/projects/" + project;
 
-        people.work(initiative, task -> task.at("/project/id").asString("").equals(project), () -> status(path)
-                .equals("CLOSED"));
+        people.work(
+                initiative,
+                task -> task.at("/project/id").asString("").equals(project),
+                () -> status(path).equals("CLOSED"));
 
         assertThat(client.get("director", path).must(200).body().path("decisions"))
                 .extracting(decision -> decision.path("gate").asString())

@@ -107,8 +107,10 @@ abstract class ReleasedScenario extends ReleasedIntegrations {
                 .filteredOn(it -> it.path("voted").asBoolean())
                 .hasSize(2);
 
-        people.work(named("openVoteInitiative"), any -> true, () -> get("chair", round)
-                .hasNonNull("outcome"));
+        people.work(
+                named("openVoteInitiative"),
+                any -> true,
+                () -> get("chair", round).hasNonNull("outcome"));
 
         assertThat(get("chair", round).path("outcome").asString()).isEqualTo("APPROVED");
     }
@@ -210,9 +212,10 @@ abstract class ReleasedScenario extends ReleasedIntegrations {
 
     @Test
     void theCouncilDecidesARequestThatWasBeforeIt() {
-        people.work(named("movedIn"), it -> it.path("definition").asString().startsWith("vote-on"), () -> request(
-                        "requestBeforeCouncil")
-                .hasNonNull("outcome"));
+        people.work(
+                named("movedIn"),
+                it -> it.path("definition").asString().startsWith("vote-on"),
+                () -> request("requestBeforeCouncil").hasNonNull("outcome"));
 
         assertThat(texts(request("requestBeforeCouncil"), "/outcome", "/votes/0/decision"))
                 .isEqualTo(tuple("Aprobada", "APPROVED"));
@@ -227,8 +230,7 @@ abstract class ReleasedScenario extends ReleasedIntegrations {
     /** The file names no funder, so its rows are recognised only through the remembered contribution. */
     @Test
     void anAccountingFileIsRecognisedByItsRememberedLayout() {
-        String file =
-                """
+        String file = """
                 Fecha,Tipo,Comprobante,Valor,Concepto,Pagado a
                 2026-06-12,Gasto,CE-31,1200000,Alquiler del salón,Hotel La Ceiba
                 2026-06-19,Gasto,CE-32,800000,Refrigerios,Panadería El Trigal

@@ -18,8 +18,7 @@ import tools.jackson.databind.json.JsonMapper;
  */
 final class ReleasedTotals {
 
-    private static final String TOTALS =
-            """
+    private static final String TOTALS = """
             SELECT c.initiative::text, c.currency,
               coalesce(sum(greatest(c.amount, m.received)) FILTER (WHERE c.project IS NULL), 0) AS pledged,
               coalesce(sum(m.received) FILTER (WHERE c.project IS NULL), 0) AS received,
@@ -54,9 +53,11 @@ final class ReleasedTotals {
         List<Figure> figures = new ArrayList<>();
         totals.path("initiatives").forEachEntry((initiative, currencies) -> {
             for (JsonNode money : currencies) {
-                figures.addAll(
-                        ofInitiative(client, initiative, money.path("currency").asString(), field -> money.path(field)
-                                .decimalValue()));
+                figures.addAll(ofInitiative(
+                        client,
+                        initiative,
+                        money.path("currency").asString(),
+                        field -> money.path(field).decimalValue()));
             }
         });
         totals.path("projects")

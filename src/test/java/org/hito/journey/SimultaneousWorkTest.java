@@ -75,11 +75,13 @@ class SimultaneousWorkTest extends ProjectJourney {
                 + player.tasks("director", initiative).get(0).path("id").asString();
         List<CompletableFuture<Integer>> writers;
         try (var unused = OtherInstanceLock.ofInitiative(settings, initiative)) {
-            writers = start(30, () -> client.post(
-                            "director",
-                            "/api/initiatives/" + initiative + "/hold",
-                            Map.of("grounds", "Faltan recursos"))
-                    .status());
+            writers = start(
+                    30,
+                    () -> client.post(
+                                    "director",
+                                    "/api/initiatives/" + initiative + "/hold",
+                                    Map.of("grounds", "Faltan recursos"))
+                            .status());
 
             assertOthersAreServed();
             client.get("director", "/api/initiatives/" + initiative).must(200);
@@ -111,8 +113,9 @@ class SimultaneousWorkTest extends ProjectJourney {
         assertThat(response.getHeader("Retry-After")).isEqualTo("30");
         assertThat(response.getContentAsString())
                 .contains("No se guardó nada", "Faltan recursos para el estudio", "Enviar de nuevo");
-        assertThat(statements.stream().map(Statements.Statement::sql).filter(it -> !it.toLowerCase(Locale.ROOT)
-                        .contains("spring_session")))
+        assertThat(statements.stream()
+                        .map(Statements.Statement::sql)
+                        .filter(it -> !it.toLowerCase(Locale.ROOT).contains("spring_session")))
                 .last()
                 .asString()
                 .contains("pg_try_advisory_xact_lock");
@@ -124,12 +127,15 @@ class SimultaneousWorkTest extends ProjectJourney {
         String operating = jdbc.sql("SELECT id FROM initiative WHERE status = 'OPERATING' LIMIT 1")
                 .query(String.class)
                 .single();
-        List<CompletableFuture<Integer>> readers =
-                new ArrayList<>(start(42, () -> client.get("auditor", "/api/initiatives/" + operating + "?at=" + day)
+        List<CompletableFuture<Integer>> readers = new ArrayList<>(start(
+                42,
+                () -> client.get("auditor", "/api/initiatives/" + operating + "?at=" + day)
                         .status()));
-        readers.addAll(start(8, () -> client.get(
-                        "auditor", "/api/portfolio/report?format=xlsx&from=" + day.minusDays(60) + "&to=" + day)
-                .status()));
+        readers.addAll(start(
+                8,
+                () -> client.get(
+                                "auditor", "/api/portfolio/report?format=xlsx&from=" + day.minusDays(60) + "&to=" + day)
+                        .status()));
 
         assertOthersAreServed();
 
@@ -143,14 +149,10 @@ class SimultaneousWorkTest extends ProjectJourney {
         String project = propose(Map.of());
         next(project, "decide-gate", Map.of("decision", of("HOLD")));
         Job timer = engine.createJobQuery()
-                .jobId(jdbc.sql(
-                                """
+                .jobId(jdbc.sql("""
                         SELECT j.id_ FROM act_ru_job j JOIN act_ru_execution e ON e.id_ = j.process_instance_id_
                         WHERE e.business_key_ = ?
-                        """)
-                        .param(project)
-                        .query(String.class)
-                        .single())
+                        """).param(project).query(String.class).single())
                 .singleResult();
         clock.moveTo(timer.getDuedate().toInstant().plusSeconds(60));
 
@@ -195,8 +197,10 @@ class SimultaneousWorkTest extends ProjectJourney {
         next(project, "screen-project");
         next(project, "decide-gate");
         next(project, "formulate-project");
-        IntStream.rangeClosed(1, 9).mapToObj(it -> "advisor" + it).forEach(adviser -> tasks(adviser, project)
-                .forEach(task -> player.complete(adviser, initiative, task, Map.of())));
+        IntStream.rangeClosed(1, 9)
+                .mapToObj(it -> "advisor" + it)
+                .forEach(adviser ->
+                        tasks(adviser, project).forEach(task -> player.complete(adviser, initiative, task, Map.of())));
     }
 
     /** Forges the order of the project's decisions, assessments and sheets. */

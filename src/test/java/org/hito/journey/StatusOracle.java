@@ -29,13 +29,11 @@ final class StatusOracle {
     private static final List<String> SEVERITY = List.of(NONE, ON, RISK, OFF);
 
     /** The tasks that do not hold up the whole initiative. */
-    private static final String[] SIDE_TASKS =
-            """
+    private static final String[] SIDE_TASKS = """
             declare-primary-identity decide-enrolment check-commitments plan-meetings conclude-encounter record-need
             record-outcome answer-invitation tell-sales tell-payment meet-condition verify-condition answer-lapse
             prepare-coming-end name-advisers propose-groups appoint-director approve-publication
-            """
-                    .split("\\s+");
+            """.split("\\s+");
 
     private final ApiClient client;
     private final CommunityCalendar calendar;

@@ -64,9 +64,11 @@ class TimelineTest extends ProjectJourney {
                 .body()
                 .path("items")
                 .forEach(it -> late.add(it.path("id").asString()));
-        assertThat(lines).isNotEmpty().allSatisfy(line -> assertThat(
-                        line.path("lateBy").asInt() > 0)
-                .isEqualTo(late.contains(line.path("initiative").path("id").asString())));
+        assertThat(lines)
+                .isNotEmpty()
+                .allSatisfy(line -> assertThat(line.path("lateBy").asInt() > 0)
+                        .isEqualTo(
+                                late.contains(line.path("initiative").path("id").asString())));
     }
 
     @Test
@@ -251,10 +253,12 @@ class TimelineTest extends ProjectJourney {
                 .contains(said);
         byte[] report = client.bytes("director", "/api/portfolio/report?format=xlsx&q=" + reference);
         try (ReadableWorkbook read = new ReadableWorkbook(new ByteArrayInputStream(report))) {
-            assertThat(read.getSheet(1).orElseThrow().read().stream().skip(1).map(it -> it.getCellAsDate(2)
-                            .orElseThrow()
-                            .toLocalDate()
-                            .toString()))
+            assertThat(read.getSheet(1).orElseThrow().read().stream()
+                            .skip(1)
+                            .map(it -> it.getCellAsDate(2)
+                                    .orElseThrow()
+                                    .toLocalDate()
+                                    .toString()))
                     .containsExactlyElementsOf(told);
             assertThat(read.getFirstSheet().read().get(1).getCellAsNumber(8).orElseThrow())
                     .isEqualByComparingTo(BigDecimal.valueOf(moved));

@@ -44,13 +44,9 @@ class TooLargeTest {
     }
 
     private List<String> refusedSince(long seq) {
-        return jdbc.sql(
-                        """
+        return jdbc.sql("""
                         SELECT person.username FROM audit_entry JOIN person ON person.id = audit_entry.actor
                         WHERE stream = 'system' AND event = 'access.refused' AND seq > :seq
-                        """)
-                .param("seq", seq)
-                .query(String.class)
-                .list();
+                        """).param("seq", seq).query(String.class).list();
     }
 }

@@ -184,8 +184,10 @@ class WorkingGroupTest {
     }
 
     private static java.util.stream.Stream<JsonNode> fields(JsonNode form) {
-        return form.path("schema").path("components").valueStream().flatMap(it -> it.path("components")
-                .valueStream());
+        return form.path("schema")
+                .path("components")
+                .valueStream()
+                .flatMap(it -> it.path("components").valueStream());
     }
 
     private JsonNode form(String person) {

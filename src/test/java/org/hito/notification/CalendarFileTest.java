@@ -51,9 +51,10 @@ class CalendarFileTest {
                         "DTSTAMP:20270301T120000Z\r\n",
                         "SEQUENCE:2\r\n",
                         "METHOD:PUBLISH\r\n");
-        assertThat(Arrays.stream(file.split("\r\n"))).isNotEmpty().allSatisfy(line -> assertThat(
-                        line.getBytes(java.nio.charset.StandardCharsets.UTF_8).length)
-                .isLessThanOrEqualTo(150));
+        assertThat(Arrays.stream(file.split("\r\n")))
+                .isNotEmpty()
+                .allSatisfy(line -> assertThat(line.getBytes(java.nio.charset.StandardCharsets.UTF_8).length)
+                        .isLessThanOrEqualTo(150));
     }
 
     @Test

@@ -36,8 +36,9 @@ class DemonstrationMailTest {
 
     @Test
     void withAMailHostTheSmtpTransportIsUsed() {
-        application.withPropertyValues("spring.mail.host=127.0.0.1").run(context -> assertThat(context)
-                .hasSingleBean(MailTransport.class)
-                .hasSingleBean(SmtpMailTransport.class));
+        application
+                .withPropertyValues("spring.mail.host=127.0.0.1")
+                .run(context ->
+                        assertThat(context).hasSingleBean(MailTransport.class).hasSingleBean(SmtpMailTransport.class));
     }
 }

@@ -82,8 +82,10 @@ class EnrolmentNotificationTest {
     void directorIsNotifiedOfTheTaskAndProposerOnceOfTheRejectionWithItsReason() {
         String firm = proposed(professional);
         mailJob.run();
-        assertThat(sender.to(stage.director())).singleElement().satisfies(it -> assertThat(it.subject())
-                .startsWith("Tarea para usted: Decidir la vinculación: Firma "));
+        assertThat(sender.to(stage.director()))
+                .singleElement()
+                .satisfies(
+                        it -> assertThat(it.subject()).startsWith("Tarea para usted: Decidir la vinculación: Firma "));
 
         decide("\"decision\":\"DECLINE\",\"grounds\":\"La cadena ya está cubierta.\"");
         mailJob.run();
@@ -143,14 +145,9 @@ class EnrolmentNotificationTest {
     private String proposed(UUID by) {
         String taxId = new TaxId(String.valueOf(NEXT.incrementAndGet())).toString();
         String name = "Firma " + UUID.randomUUID();
-        send(
-                201,
-                by,
-                post("/api/actors"),
-                """
+        send(201, by, post("/api/actors"), """
                 {"data":{"name":"%s","taxId":"%s","kind":"FIRM","chainLinks":["MACHINERY"],"constituted":true,"municipality":"Bello"}}
-                """
-                        .formatted(name, taxId));
+                """.formatted(name, taxId));
         send(
                 201,
                 by,

@@ -336,14 +336,11 @@ class FirmMailRequestsTest {
         UUID id = UUID.fromString(need.substring(need.lastIndexOf('/') + 1));
         clock.advance(Duration.ofDays(100));
         outcomeQuestionScheduler.sendDueQuestions();
-        jdbc.sql(
-                        """
+        jdbc.sql("""
                         INSERT INTO business_answer (id, need, kind, words, person, at)
                         SELECT gen_random_uuid(), need, 'NOTHING', 'Se canceló', person, at + interval '1 day'
                         FROM business_answer WHERE need = ?
-                        """)
-                .param(id)
-                .update();
+                        """).param(id).update();
 
         creation.workOn(stage, "record-outcome");
 
@@ -381,15 +378,11 @@ class FirmMailRequestsTest {
     void firmsThatWereInvitedByMailAreNotifiedBeforeAnEventIsAnnulled() {
         contact(firm(), "PARTICIPATION", "feria@ejemplo.org");
         String event = JsonPath.read(
-                send(
-                        201,
-                        post("/api/initiatives/" + stage.initiative() + "/encounters"),
-                        """
+                send(201, post("/api/initiatives/" + stage.initiative() + "/encounters"), """
                         {"data":{"kind":"FAIR","name":"Feria","purpose":"Vender","firstDay":"%s","place":"Plaza",
                         "agenda":"Citas","guests":"ALL"}}
-                        """
-                                .formatted(LocalDate.ofInstant(clock.instant(), TestClock.ZONE)
-                                        .plusDays(9))),
+                        """.formatted(
+                        LocalDate.ofInstant(clock.instant(), TestClock.ZONE).plusDays(9))),
                 "$.id");
         String annul = "/api/records/event/" + event + "/annul";
 
@@ -412,55 +405,33 @@ class FirmMailRequestsTest {
     /** Charges the firm for a service and returns the delivery's id. */
     private String owed(String firm, LocalDate day, LocalDate payBy) {
         String service = JsonPath.read(
-                send(
-                        201,
-                        post("/api/services"),
-                        """
+                send(201, post("/api/services"), """
                         {"data":{"initiative":"%s","name":"Diagnóstico %s","line":"%s","charging":"CHARGED","description":"Dos días",
                         "price":1000,"currency":"COP"}}
-                        """
-                                .formatted(stage.initiative(), UUID.randomUUID(), ServiceLine.values()[0])),
+                        """.formatted(
+                                stage.initiative(), UUID.randomUUID(), ServiceLine.values()[0])),
                 "$.id");
         return JsonPath.read(
-                send(
-                        201,
-                        post("/api/service-deliveries"),
-                        """
+                send(201, post("/api/service-deliveries"), """
                         {"data":{"service":"%s","firm":"%s","day":"%s","payBy":"%s","notes":"Informe"}}
-                        """
-                                .formatted(service, firm, day, payBy)),
-                "$.id");
+                        """.formatted(service, firm, day, payBy)), "$.id");
     }
 
     /** Creates an answered need, about which the firm is asked in three months. Returns its path. */
     private String answered(String firm) {
         String service = JsonPath.read(
-                send(
-                        201,
-                        post("/api/services"),
-                        """
+                send(201, post("/api/services"), """
                         {"data":{"initiative":"%s","name":"Curso %s","line":"%s","charging":"FREE","description":"Tres días"}}
-                        """
-                                .formatted(stage.initiative(), UUID.randomUUID(), ServiceLine.values()[0])),
+                        """.formatted(
+                                stage.initiative(), UUID.randomUUID(), ServiceLine.values()[0])),
                 "$.id");
-        String need = "/api/needs/"
-                + JsonPath.read(
-                        send(
-                                201,
-                                post(needs),
-                                """
+        String need = "/api/needs/" + JsonPath.read(send(201, post(needs), """
                                 {"data":{"firm":"%s","what":"Exportar","source":"VISIT","saidOn":"2026-01-10"}}
-                                """
-                                        .formatted(firm)),
-                        "$.id");
+                                """.formatted(firm)), "$.id");
         String form = send(200, get("/api/forms/answer-need?about=" + need.substring(need.lastIndexOf('/') + 1)), null);
-        send(
-                200,
-                post(need + "/answer"),
-                """
+        send(200, post(need + "/answer"), """
                 {"data":{"answer":"SERVICE","service":"%s","words":"Un curso en marzo","askOn":"%s"}}
-                """
-                        .formatted(service, JsonPath.<String>read(form, "$.data.askOn")));
+                """.formatted(service, JsonPath.<String>read(form, "$.data.askOn")));
         return need;
     }
 
@@ -496,13 +467,9 @@ class FirmMailRequestsTest {
     }
 
     private void contact(String firm, String purpose, String mail) {
-        send(
-                201,
-                post("/api/actors/" + firm + "/contacts"),
-                """
+        send(201, post("/api/actors/" + firm + "/contacts"), """
                 {"data":{"name":"Ana Luz","mail":"%s","purpose":"%s","obtained":"IN_WRITING","consentedOn":"2026-01-15","consented":true}}
-                """
-                        .formatted(mail, purpose));
+                """.formatted(mail, purpose));
     }
 
     private static String asked(String firm) {

@@ -39,8 +39,13 @@ class IncidentMailTest {
 
         assertThat(mailbox.of(administrator)).hasSize(1);
         job.runTimedWork();
-        assertThat(mailbox.of(administrator)).singleElement().satisfies(it -> assertThat(it.plain())
-                .contains("Formular la hipótesis", fixture.initiative(stage).name(), "/incidents"));
+        assertThat(mailbox.of(administrator))
+                .singleElement()
+                .satisfies(it -> assertThat(it.plain())
+                        .contains(
+                                "Formular la hipótesis",
+                                fixture.initiative(stage).name(),
+                                "/incidents"));
 
         management.setJobRetries(management.createJobQuery().list().get(0).getId(), 0);
         job.runTimedWork();

@@ -135,8 +135,7 @@ class InvitedFirmsTest {
                                         .header("Accept-Language", "en"),
                                 """
                                 {"data":{"kind":"FAIR","name":"Feria textil","purpose":"Vender","firstDay":"%s","lastDay":"%s","place":"Plaza Mayor","agenda":"8:00 Registro","guests":"ALL"}}
-                                """
-                                        .formatted(first, first.plusDays(2))),
+                                """.formatted(first, first.plusDays(2))),
                         "$.id");
     }
 
@@ -147,13 +146,9 @@ class InvitedFirmsTest {
     }
 
     private void agreed() {
-        send(
-                201,
-                post("/api/actors/" + firm + "/contacts"),
-                """
+        send(201, post("/api/actors/" + firm + "/contacts"), """
                 {"data":{"name":"Ana Luz","mail":"%s","phone":"3001234567","purpose":"PARTICIPATION","obtained":"IN_WRITING","consentedOn":"2026-01-15","consented":true}}
-                """
-                        .formatted(MAIL));
+                """.formatted(MAIL));
     }
 
     private String mail() {

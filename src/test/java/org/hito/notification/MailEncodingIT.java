@@ -64,10 +64,11 @@ class MailEncodingIT {
     @Test
     void aMalformedSenderAddressIsAFaultOfTheSender() throws Exception {
         try (ScriptedSmtp server = new ScriptedSmtp(0)) {
-            Senders.to(server.port()).run(context -> assertThatExceptionOfType(SendFailed.class)
-                    .isThrownBy(() -> send(context.getBean(SmtpSender.class), "Hito <hito@test.example"))
-                    .extracting(SendFailed::reason)
-                    .isEqualTo(FailureReason.SENDER_REJECTED));
+            Senders.to(server.port())
+                    .run(context -> assertThatExceptionOfType(SendFailed.class)
+                            .isThrownBy(() -> send(context.getBean(SmtpSender.class), "Hito <hito@test.example"))
+                            .extracting(SendFailed::reason)
+                            .isEqualTo(FailureReason.SENDER_REJECTED));
         }
     }
 

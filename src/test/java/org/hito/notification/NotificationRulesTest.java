@@ -362,9 +362,10 @@ class NotificationRulesTest {
         mailJob.runTimedWork();
         mailJob.run();
         assertThat(sender.to(council.members().get(0))).as("has voted").isEmpty();
-        council.members().subList(1, 4).forEach(it -> assertThat(sender.to(it))
-                .extracting(Mail::subject)
-                .containsExactly("Falta su voto: M1"));
+        council.members()
+                .subList(1, 4)
+                .forEach(it ->
+                        assertThat(sender.to(it)).extracting(Mail::subject).containsExactly("Falta su voto: M1"));
     }
 
     @Test
@@ -374,13 +375,10 @@ class NotificationRulesTest {
         UUID initiative = fixture.startInitiative(council);
         mailJob.run();
         sender.gone.clear();
-        String task = jdbc.queryForObject(
-                """
+        String task = jdbc.queryForObject("""
                 UPDATE inbox_task SET due = '2027-02-09T23:59:59-05:00' WHERE id = (
                   SELECT min(id) FROM inbox_task WHERE initiative = ? AND state = 'OPEN') RETURNING id
-                """,
-                String.class,
-                initiative);
+                """, String.class, initiative);
         jdbc.update("UPDATE inbox_task SET assignee = ? WHERE id = ?", council.professional(), task);
 
         goRoundTwice(WEDNESDAY);

@@ -616,11 +616,13 @@ class SmtpIT {
                 .collect(Collectors.toMap(SessionSeat::seat, it -> AttendanceMode.IN_PERSON));
         fixture.run(secretary, () -> attendance.execute(session, there));
         fixture.run(secretary, () -> commands.run(CloseSession.class, Target.of(session), SessionTextRequest.NONE));
-        UUID minutes = fixture.as(chair, () -> minutesList
-                .page(new MinutesList.Filter(council.body(), null, null), null, 1)
-                .items()
-                .get(0)
-                .id());
+        UUID minutes = fixture.as(
+                chair,
+                () -> minutesList
+                        .page(new MinutesList.Filter(council.body(), null, null), null, 1)
+                        .items()
+                        .get(0)
+                        .id());
         fixture.run(chair, () -> commands.run(ApproveMinutes.class, Target.of(minutes)));
         mailJob.run();
         mailJob.run();

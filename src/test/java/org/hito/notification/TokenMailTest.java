@@ -74,9 +74,11 @@ class TokenMailTest {
             mailJob.run();
         }
 
-        assertThat(sender.to(owner)).singleElement().satisfies(mail -> assertThat(mail.plain())
-                .contains("Tablero", inUse.id().toString())
-                .doesNotContain(throwAway.id().toString(), later.id().toString()));
+        assertThat(sender.to(owner))
+                .singleElement()
+                .satisfies(mail -> assertThat(mail.plain())
+                        .contains("Tablero", inUse.id().toString())
+                        .doesNotContain(throwAway.id().toString(), later.id().toString()));
         assertThat(notices(owner)).contains("Tablero");
         mvc.perform(delete("/api/tokens/" + named.id()).with(as.person(owner))).andExpect(status().isNoContent());
         assertThat(notices(owner)).doesNotContain("Tablero");

@@ -49,8 +49,10 @@ class ImportedProjectsTest {
         fixture.money.post(
                 200, "/api/actors/" + survivor + "/merge", Map.of("other", firmId(stage), "grounds", "Son la misma."));
 
-        fixture.creation.workOn(stage, "formulate-project", data -> data.path("contributions")
-                .forEach(it -> ((ObjectNode) it).put("contributor", firm)));
+        fixture.creation.workOn(
+                stage,
+                "formulate-project",
+                data -> data.path("contributions").forEach(it -> ((ObjectNode) it).put("contributor", firm)));
 
         assertThat(fixture.creation.openSteps(stage)).contains("decide-gate");
     }
@@ -126,8 +128,9 @@ class ImportedProjectsTest {
 
         assertThat(releases)
                 .extracting(
-                        it -> it.path("gate").asString(), it -> it.path("day").asString(), it -> it.path("amount")
-                                .asInt())
+                        it -> it.path("gate").asString(),
+                        it -> it.path("day").asString(),
+                        it -> it.path("amount").asInt())
                 .containsExactly(tuple("G2", start.toString(), 400));
     }
 

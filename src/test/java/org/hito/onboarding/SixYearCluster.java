@@ -257,9 +257,11 @@ public final class SixYearCluster {
         assertThat(preview.at("/totals/status/overall").asString())
                 .as(preview.at("/totals/status").toString())
                 .isEqualTo("ON_TRACK");
-        assertThat(preview.at("/totals/years")).hasSize(YEARS).allSatisfy(it -> assertThat(
-                        new Books(it.path("received").asLong(), it.path("spent").asLong()))
-                .isEqualTo(total(it.path("year").asInt())));
+        assertThat(preview.at("/totals/years"))
+                .hasSize(YEARS)
+                .allSatisfy(it -> assertThat(new Books(
+                                it.path("received").asLong(), it.path("spent").asLong()))
+                        .isEqualTo(total(it.path("year").asInt())));
 
         JsonNode imported = TestWorkbook.confirm(api, 201, director, preview);
         String path = "/api/initiatives/" + imported.path("initiative").asString();

@@ -127,8 +127,10 @@ class WorkbookImportTest {
     void noMoneyIsReleasedUntilTheCouncilConfirmsEvenIfTheImportIsAnnulled() {
         Stage stage = fixture.importedInitiative();
         String batch = fixture.add(stage, project(new TestWorkbook(), past, "En ejecución"));
-        fixture.creation.workOn(stage, "report-progress", data -> ((ObjectNode) data.at("/deliverables/0"))
-                .put("status", "IN_PROGRESS"));
+        fixture.creation.workOn(
+                stage,
+                "report-progress",
+                data -> ((ObjectNode) data.at("/deliverables/0")).put("status", "IN_PROGRESS"));
         theGateIsBlocked(stage);
 
         assertThat(fixture.money.annul(200, "import", batch).path("kept").findValuesAsString("title"))
@@ -407,11 +409,13 @@ class WorkbookImportTest {
 
     private void theGateIsBlocked(Stage stage) {
         assertThatThrownBy(() -> fixture.creation.workOn(stage, "decide-gate"))
-                .isInstanceOfSatisfying(InvalidData.class, it -> assertThat(it.errors())
-                        .extracting(InvalidData.Error::message)
-                        .singleElement()
-                        .asString()
-                        .contains("liberaría dinero"));
+                .isInstanceOfSatisfying(
+                        InvalidData.class,
+                        it -> assertThat(it.errors())
+                                .extracting(InvalidData.Error::message)
+                                .singleElement()
+                                .asString()
+                                .contains("liberaría dinero"));
     }
 
     private TestWorkbook smallPast() {

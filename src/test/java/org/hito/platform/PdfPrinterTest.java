@@ -28,8 +28,7 @@ import org.thymeleaf.templateresolver.StringTemplateResolver;
 /** Checks that a printed PDF has the right characters and reading order, and is reproducible byte for byte. */
 class PdfPrinterTest {
 
-    private static final String SHEET =
-            """
+    private static final String SHEET = """
             <html lang="es"><head><title>Acta núm. 3</title><meta name="subject" content="Acta de una sesión"/>
             <style>body { font-family: 'Figtree', 'Noto Sans'; }</style></head>
             <body><h1>Acta núm. 3</h1><p th:text="${words}">-</p><p><b>¿Sí?</b> <i>¡Así!</i></p>

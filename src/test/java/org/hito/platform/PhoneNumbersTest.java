@@ -11,10 +11,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class PhoneNumbersTest {
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
                     +57 (604) 123-4567                  | tel:+576041234567
                     300.123.4567                        | tel:3001234567
                     604 4441234-102                     | tel:6044441234;ext=102

@@ -13,10 +13,7 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 @HitoTest
 class SearchExpressionsTest {
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
                     logistica año  | LOGÍSTICA del Año   | true
                     LOGÍSTICA      | logistica           | true
                     logistica      | Logi\u0301stica | true

@@ -55,14 +55,12 @@ class WordSymbolsTest {
         SpringTemplateEngine templates = new SpringTemplateEngine();
         templates.setTemplateResolver(new StringTemplateResolver());
         templates.addDialect(new PostProcessorDialect(WordSymbolRewriter.class, 1));
-        String template =
-                """
+        String template = """
                 <textarea th:text="${text}"></textarea>[[${text}]]<input th:value="${text}"><p th:text="${text}"></p>
                 <option th:text="${text}"></option><option value="a" th:text="${text}"></option>""";
 
         assertThat(templates.process(template, new Context(Locale.ROOT, Map.of("text", "\uF0FC<"))))
-                .isEqualTo(
-                        """
+                .isEqualTo("""
                         <textarea>\uF0FC&lt;</textarea>✓&lt;<input value="\uF0FC&lt;"><p>✓&lt;</p>
                         <option>\uF0FC&lt;</option><option value="a">✓&lt;</option>""");
     }
@@ -73,11 +71,12 @@ class WordSymbolsTest {
         try (TrueTypeFont font = new TTFParser().parse(new RandomAccessReadBuffer(file))) {
             CmapLookup glyphs = font.getUnicodeCmapLookup();
 
-            assertThat(WordSymbols.STANDARD).isNotEmpty().allSatisfy((symbol, standard) -> assertThat(
-                            glyphs.getGlyphId(symbol))
-                    .as("%s; run src/build/word-symbols-font.py", standard)
-                    .isPositive()
-                    .isEqualTo(glyphs.getGlyphId(standard)));
+            assertThat(WordSymbols.STANDARD)
+                    .isNotEmpty()
+                    .allSatisfy((symbol, standard) -> assertThat(glyphs.getGlyphId(symbol))
+                            .as("%s; run src/build/word-symbols-font.py", standard)
+                            .isPositive()
+                            .isEqualTo(glyphs.getGlyphId(standard)));
         }
     }
 

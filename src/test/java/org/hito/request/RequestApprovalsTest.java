@@ -365,8 +365,10 @@ class RequestApprovalsTest extends ReleaseTestBase {
         complete(director, "shared-first", Map.of("first", "APPROVE"));
         complete(secretary, "shared-first", Map.of("first", "APPROVE"));
 
-        assertThat(read(requester, "/api" + path).path("steps").valueStream().map(it -> it.path("title")
-                        .asString()))
+        assertThat(read(requester, "/api" + path)
+                        .path("steps")
+                        .valueStream()
+                        .map(it -> it.path("title").asString()))
                 .containsExactly("Start", "First", "First");
     }
 

@@ -193,13 +193,10 @@ class RequestsTest extends ReleaseTestBase {
         jdbc.sql("UPDATE request SET outcome = 'Aprobada' WHERE id = ?")
                 .param(id)
                 .update();
-        jdbc.sql(
-                        """
+        jdbc.sql("""
                         INSERT INTO request_paper (request, number, item, content, at)
                         SELECT request, 2, gen_random_uuid(), content, at FROM request_paper WHERE request = ?
-                        """)
-                .param(id)
-                .update();
+                        """).param(id).update();
 
         assertThat(differences()).contains("request", "request-paper");
     }
@@ -359,9 +356,7 @@ class RequestsTest extends ReleaseTestBase {
 
     @Test
     void thePageNamesTheExternalTaskThatARequestWaitsFor() {
-        activateUnchecked(
-                tripStartingWith(
-                        """
+        activateUnchecked(tripStartingWith("""
                 <bpmn:serviceTask id="First" name="Reservar fondos" camunda:type="external" camunda:topic="trip-funds"/>
                 """));
         try {
@@ -376,9 +371,7 @@ class RequestsTest extends ReleaseTestBase {
 
     @Test
     void aBlockedStepNeverGoesToTheRequesterAndItsSkipIsShownToThoseWhoDecide() {
-        activateUnchecked(
-                tripStartingWith(
-                        """
+        activateUnchecked(tripStartingWith("""
                 <bpmn:userTask id="First" name="Revisar la póliza" camunda:formRef="missing"
                   camunda:formRefBinding="deployment" camunda:candidateGroups="director"/>
                 """));

@@ -53,9 +53,10 @@ class SentBackRequestTest extends ReleaseTestBase {
             String earlier = editor.createRequest(TYPE.formatted("Viaje", "NEVER'"));
             Map<String, String> files = new TreeMap<>();
             editor.files().forEach((name, content) -> files.put(name, new String(content, StandardCharsets.UTF_8)));
-            files.computeIfPresent(earlier, (name, model) -> RequestModel.UNLESS_SENT_BACK
-                    .matcher(model)
-                    .replaceAll(""));
+            files.computeIfPresent(
+                    earlier,
+                    (name, model) ->
+                            RequestModel.UNLESS_SENT_BACK.matcher(model).replaceAll(""));
             activate(files);
         }
         api = new Api(mvc, as);

@@ -78,9 +78,10 @@ final class ApprovalInvariants {
                     .filter(it -> it.hasNonNull("ballot") && !it.path("recused").asBoolean())
                     .map(it -> text(it, "/person"))
                     .collect(Collectors.toSet());
-            people.all(List.copyOf(writers(forms, opened))).values().forEach(it -> assertThat(voters)
-                    .as("who voted on the request")
-                    .doesNotContain(it.username()));
+            people.all(List.copyOf(writers(forms, opened)))
+                    .values()
+                    .forEach(it ->
+                            assertThat(voters).as("who voted on the request").doesNotContain(it.username()));
         }
     }
 

@@ -11,4 +11,9 @@ import org.jspecify.annotations.Nullable;
  * @param ifMatch the ETag of the form that it replaces, or null
  */
 record Call(
-        String person, String route, String path, @Nullable Object input, String subject, @Nullable String ifMatch) {}
+        String person,
+        String route,
+        String path,
+        @Nullable Object input,
+        String subject,
+        @Nullable String ifMatch) {}

@@ -77,9 +77,10 @@ final class CouncilOperations {
                     .then(post(ROUND + "/close").by(Who.CHAIR).grounds())
                     .weight(2),
             post(ROUND + "/phoned-votes/objection")
-                    .where("round", OPEN.negate().and(it -> it.path("roll")
-                            .valueStream()
-                            .anyMatch(RECORDED)))
+                    .where(
+                            "round",
+                            OPEN.negate()
+                                    .and(it -> it.path("roll").valueStream().anyMatch(RECORDED)))
                     .where("voter", RECORDED)
                     .by("{voter/person}")
                     .with(it -> Map.of("grounds", it.wordsOf(it.person())))

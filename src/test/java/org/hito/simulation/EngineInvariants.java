@@ -38,17 +38,14 @@ final class EngineInvariants implements AutoCloseable {
         logged.list.clear();
         assertThat(errors).as("logged errors").isEmpty();
         assertThat(incidents.open()).as("incidents").isEmpty();
-        assertThat(jdbc.sql(
-                                """
+        assertThat(jdbc.sql("""
                                 SELECT 'incident at ' || activity_id_ || ': ' || incident_msg_ FROM act_ru_incident
                                 UNION ALL SELECT e.act_id_ || ' is open ' || count(*) || ' times' FROM act_ru_execution e
                                 WHERE (EXISTS (SELECT 1 FROM act_ru_task t WHERE t.execution_id_ = e.id_)
                                        OR EXISTS (SELECT 1 FROM act_ru_execution called WHERE called.super_exec_ = e.id_))
                                   AND NOT EXISTS (SELECT 1 FROM act_ru_variable v WHERE v.name_ = 'loopCounter' AND v.execution_id_ IN (e.id_, e.parent_id_))
                                 GROUP BY e.proc_inst_id_, e.act_id_ HAVING count(*) > 1
-                                """)
-                        .query(String.class)
-                        .list())
+                                """).query(String.class).list())
                 .as("faults in running processes")
                 .isEmpty();
     }

@@ -248,11 +248,13 @@ final class InitiativeOperations {
     }
 
     private static Operation onArrival(String command, String... confirmation) {
-        return post(ONE + "/arrival" + command).by(Who.DIRECTOR).when(it -> is("/confirmation", confirmation)
-                .test(it.chamber
-                        .client
-                        .get(Chamber.AUDITOR, it.fill(ONE + "/arrival"))
-                        .body()));
+        return post(ONE + "/arrival" + command)
+                .by(Who.DIRECTOR)
+                .when(it -> is("/confirmation", confirmation)
+                        .test(it.chamber
+                                .client
+                                .get(Chamber.AUDITOR, it.fill(ONE + "/arrival"))
+                                .body()));
     }
 
     private static String phaseOfArrival(Chamber chamber) {

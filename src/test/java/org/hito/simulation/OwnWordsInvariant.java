@@ -25,8 +25,7 @@ final class OwnWordsInvariant {
     private static final Pattern WORDS = Pattern.compile("Así lo ve \\[([^]]+)] \\d{4,}");
 
     /** An objection after the minutes were drafted is left out, because approved minutes cannot take it in. */
-    private static final String SAID =
-            """
+    private static final String SAID = """
             WITH said AS (
               SELECT round, seat, person, grounds, false AS objection, NULL::timestamptz AS late
               FROM council_ballot WHERE withdrawn_at IS NULL AND round IN (SELECT id FROM council_round WHERE status = 'CLOSED')
@@ -82,9 +81,10 @@ final class OwnWordsInvariant {
 
     private void checkDecision(JsonNode round) {
         for (JsonNode seat : round.path("roll")) {
-            quoted(text(seat, "/ballot/grounds")).forEach(words -> assertThat(words.group(1))
-                    .as("the author of the reasons in %s", seat)
-                    .isIn(text(seat, "/person"), text(seat, "/ballot/by")));
+            quoted(text(seat, "/ballot/grounds"))
+                    .forEach(words -> assertThat(words.group(1))
+                            .as("the author of the reasons in %s", seat)
+                            .isIn(text(seat, "/person"), text(seat, "/ballot/by")));
         }
     }
 

@@ -74,8 +74,7 @@ final class PassingTime {
         chamber.client.note("timer " + job.element());
         if (!runner.run(job.id())) {
             // A timer that is no longer due is moved, which is no failure.
-            assertThat(jdbc.sql(
-                                    """
+            assertThat(jdbc.sql("""
                                     SELECT coalesce(exception_msg_, 'It is still due') FROM act_ru_job
                                     WHERE id_ = ? AND (exception_msg_ IS NOT NULL OR duedate_ IS NULL OR duedate_ <= ?)
                                     """)
@@ -88,8 +87,7 @@ final class PassingTime {
     }
 
     private Optional<DueJob> next(Instant end) {
-        return jdbc.sql(
-                        """
+        return jdbc.sql("""
                         SELECT j.id_, d.act_id_, coalesce(j.duedate_, j.create_time_) AS due
                         FROM act_ru_job j JOIN act_ru_jobdef d ON d.id_ = j.job_def_id_
                         WHERE j.suspension_state_ = 1 AND j.retries_ > 0 AND coalesce(j.duedate_, j.create_time_) < ?

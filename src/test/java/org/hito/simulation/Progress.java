@@ -168,11 +168,12 @@ final class Progress {
                 "the vote on",
                 "/item/title");
         add(open, "/sessions", is("/status", "CONVENED", "OPEN"), it -> "", "the session of", "/planned");
-        Who.everybody(chamber).forEach(person -> Tasks.of(chamber, person)
-                .forEach(it -> open.add(new Open(
-                        text(it, "/id"),
-                        text(it, "/initiative/id"),
-                        "the task " + text(it, "/name") + " of " + person))));
+        Who.everybody(chamber)
+                .forEach(person -> Tasks.of(chamber, person)
+                        .forEach(it -> open.add(new Open(
+                                text(it, "/id"),
+                                text(it, "/initiative/id"),
+                                "the task " + text(it, "/name") + " of " + person))));
         return open;
     }
 

@@ -15,8 +15,7 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 /** Checks that every vote that was recorded for a member is mailed to her, and that no objection disappears. */
 final class RecordedVoteInvariants {
 
-    private static final String RECORDED =
-            """
+    private static final String RECORDED = """
             SELECT person, '/rounds/' || round AS page FROM council_phoned_vote
             UNION SELECT b.person, '/sessions/' || s.id
             FROM council_session s JOIN council_session_point p ON p.session = s.id
@@ -71,9 +70,11 @@ final class RecordedVoteInvariants {
         Set<UUID> reachable = context.getBean(People.class)
                 .addressees(recorded.stream().map(Recorded::person).toList())
                 .keySet();
-        recorded.stream().filter(it -> reachable.contains(it.person())).forEach(vote -> assertThat(
-                        mailbox.of(vote.person()))
-                .as("the mail about %s", vote)
-                .anyMatch(it -> it.plain().contains(" registrado") && it.plain().contains(vote.page())));
+        recorded.stream()
+                .filter(it -> reachable.contains(it.person()))
+                .forEach(vote -> assertThat(mailbox.of(vote.person()))
+                        .as("the mail about %s", vote)
+                        .anyMatch(it ->
+                                it.plain().contains(" registrado") && it.plain().contains(vote.page())));
     }
 }

@@ -5,7 +5,8 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
 /** @param body a missing node unless the response is JSON */
-record Reply(int status, JsonNode body, String text, @Nullable String etag) {
+record Reply(
+        int status, JsonNode body, String text, @Nullable String etag) {
 
     /** The gaps changed by themselves, so Hito refused the submission and opened another task. */
     boolean replacedTheTask() {

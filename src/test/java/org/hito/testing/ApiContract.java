@@ -43,7 +43,11 @@ public final class ApiContract {
 
     /** @param body null if it was not captured */
     public record Response(
-            String method, String path, int status, @Nullable String contentType, @Nullable String body) {}
+            String method,
+            String path,
+            int status,
+            @Nullable String contentType,
+            @Nullable String body) {}
 
     public ApiContract(JsonNode document) {
         paths = document.path("paths");

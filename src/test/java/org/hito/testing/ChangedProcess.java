@@ -29,29 +29,23 @@ public final class ChangedProcess {
 
     /** Adds a user task on the first flow that leaves an element. Its form has the same id, and one required field, {@code opinion}. */
     public ChangedProcess step(String after, String id, String attributes) {
-        files.put(
-                "forms/" + folder + "/" + id + ".form",
-                """
+        files.put("forms/" + folder + "/" + id + ".form", """
                 {"id": "%s", "title": "Concepto jurídico", "type": "default", "schemaVersion": 18,
                  "executionPlatform": "Camunda Platform", "executionPlatformVersion": "7.24.0", "components": [
                   {"id": "Field_1", "type": "textarea", "key": "opinion", "label": "Concepto", "validate": {"required": true}}]}
-                """
-                        .formatted(id));
+                """.formatted(id));
         Matcher flow = Pattern.compile("(<bpmn:sequenceFlow id=\"([^\"]+)\"[^>]*sourceRef=\")" + after + "\"")
                 .matcher(files.get(file));
         assertThat(flow.find()).as("a flow from " + after).isTrue();
         replace("<bpmn:outgoing>" + flow.group(2) + "<", "<bpmn:outgoing>To_" + id + "<");
-        return replace(
-                flow.group(),
-                """
+        return replace(flow.group(), """
                 <bpmn:userTask id="Task_%1$s" name="Revisión jurídica" camunda:formRef="%1$s" camunda:formRefBinding="deployment" %2$s>
                   <bpmn:documentation>Dé su concepto.</bpmn:documentation>
                   <bpmn:incoming>To_%1$s</bpmn:incoming><bpmn:outgoing>%3$s</bpmn:outgoing>
                 </bpmn:userTask>
                 <bpmn:sequenceFlow id="To_%1$s" sourceRef="%4$s" targetRef="Task_%1$s"/>
                 %5$sTask_%1$s"
-                """
-                        .formatted(id, attributes, flow.group(2), after, flow.group(1)));
+                """.formatted(id, attributes, flow.group(2), after, flow.group(1)));
     }
 
     /** Adds a {@link #step} that runs in parallel with those after one element, up to and including another. */
@@ -83,8 +77,7 @@ public final class ChangedProcess {
                 file,
                 files.get(file)
                         .replaceFirst(
-                                "(?s)<bpmn:userTask id=\"Task_inner\".*?(<bpmn:incoming>.*?)</bpmn:userTask>",
-                                """
+                                "(?s)<bpmn:userTask id=\"Task_inner\".*?(<bpmn:incoming>.*?)</bpmn:userTask>", """
 <bpmn:subProcess id="Task_inner" name="Consulta">$1
   <bpmn:startEvent id="InnerStart" name="Inicio"><bpmn:outgoing>InnerFlow</bpmn:outgoing></bpmn:startEvent>
   <bpmn:endEvent id="InnerEnd" name="Fin"><bpmn:incoming>InnerFlow</bpmn:incoming></bpmn:endEvent>
@@ -117,8 +110,7 @@ public final class ChangedProcess {
                 <bpmn:endEvent id="Reminded" name="Recordado"><bpmn:incoming>ToReminded</bpmn:incoming></bpmn:endEvent>
                 <bpmn:sequenceFlow id="ToRemind" sourceRef="Timer" targetRef="Remind"/>
                 <bpmn:sequenceFlow id="ToReminded" sourceRef="Remind" targetRef="Reminded"/>
-                """
-                                .formatted(
+                """.formatted(
                                         task,
                                         when.startsWith("R") ? "timeCycle" : "timeDuration",
                                         when,
@@ -128,14 +120,11 @@ public final class ChangedProcess {
     }
 
     private static String property(String recipients) {
-        return recipients.isEmpty()
-                ? ""
-                : """
+        return recipients.isEmpty() ? "" : """
                 <bpmn:extensionElements><camunda:properties>
                   <camunda:property name="recipients" value="%s"/>
                 </camunda:properties></bpmn:extensionElements>
-                """
-                        .formatted(recipients);
+                """.formatted(recipients);
     }
 
     public ChangedProcess replace(String text, String replacement) {

@@ -18,14 +18,12 @@ import org.postgresql.copy.CopyManager;
 final class DatabaseRowFiles {
 
     /** Lists the tables, including those with earlier row versions. The names also serve as file names. */
-    private static final String TABLES =
-            """
+    private static final String TABLES = """
             SELECT quote_ident(n.nspname) || '.' || quote_ident(c.relname) FROM pg_class c JOIN pg_namespace n ON n.oid = c.relnamespace
             WHERE c.relkind = 'r' AND n.nspname IN ('public', 'hito_was')
             """;
 
-    private static final String SEQUENCES =
-            """
+    private static final String SEQUENCES = """
             SELECT format('SELECT setval(%L, %s)', quote_ident(schemaname) || '.' || quote_ident(sequencename), last_value)
             FROM pg_sequences WHERE schemaname IN ('public', 'hito_was') AND last_value IS NOT NULL
             """;

@@ -43,9 +43,10 @@ public class LockRuleCheck {
 
     /** Whether a test has wrapped the request in a transaction, to roll it back. */
     private static boolean isInTransactionOfTest() {
-        return StackWalker.getInstance().walk(frames -> frames.map(StackWalker.StackFrame::getClassName)
-                .dropWhile(it -> !it.equals(MockMvc.class.getName()))
-                .anyMatch(TransactionTemplate.class.getName()::equals));
+        return StackWalker.getInstance()
+                .walk(frames -> frames.map(StackWalker.StackFrame::getClassName)
+                        .dropWhile(it -> !it.equals(MockMvc.class.getName()))
+                        .anyMatch(TransactionTemplate.class.getName()::equals));
     }
 
     private static boolean isTestCode(Class<?> type) {

@@ -138,13 +138,10 @@ public final class RequestModelBuilder {
     /** The files of the release, by name. */
     public SortedMap<String, String> texts() {
         SortedMap<String, String> files = new TreeMap<>(forms);
-        files.put(
-                file(),
-                """
+        files.put(file(), """
                 <definitions xmlns='http://www.omg.org/spec/BPMN/20100524/MODEL' xmlns:camunda='http://camunda.org/schema/1.0/bpmn'
                     targetNamespace='hito'><process id='%1$s' name='%1$s' isExecutable='true'>%2$s</process></definitions>
-                """
-                        .formatted(id, elements));
+                """.formatted(id, elements));
         return files;
     }
 

@@ -14,10 +14,7 @@ import org.springframework.mock.web.MockHttpServletResponse;
 class ResponseValidationTest {
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
             201 | application/json         | {"items":[],"next":null}   | the status is not one of
             200 | text/html                | <p>                        | the content type text/html
             200 | application/json         | {"items":[]}               | required property 'next'

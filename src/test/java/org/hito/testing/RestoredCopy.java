@@ -25,8 +25,9 @@ public final class RestoredCopy implements AutoCloseable {
 
     /** Writes what the restore command writes, or what another instance writes when it goes live. */
     public void record(boolean live) {
-        context.getBean(TransactionTemplate.class).executeWithoutResult(status -> context.getBean(AuditLog.class)
-                .record(MessageHold.entry(live, "root")));
+        context.getBean(TransactionTemplate.class)
+                .executeWithoutResult(
+                        status -> context.getBean(AuditLog.class).record(MessageHold.entry(live, "root")));
     }
 
     private void restartAfter(boolean live) {

@@ -50,7 +50,13 @@ public class CommunityDataExport {
      * @param size in bytes, once the file is complete
      * @param erased the number of the last erasure that the export reflects
      */
-    public record Prepared(State state, int percent, long size, Instant since, @Nullable Path file, long erased) {
+    public record Prepared(
+            State state,
+            int percent,
+            long size,
+            Instant since,
+            @Nullable Path file,
+            long erased) {
 
         static Prepared without(State state, int percent, Instant since) {
             return new Prepared(state, percent, 0, since, null, 0);

@@ -39,8 +39,7 @@ class DataExportWriter {
     private static final int ROWS_AT_ONCE = 500;
     private static final String FILES = "document_view WHERE id NOT IN (SELECT id FROM hito_past.withdrawn_documents)";
     private static final String GUIDE = "takeout/README.md";
-    private static final String TRAIL =
-            """
+    private static final String TRAIL = """
             SELECT e.stream, e.seq, e.at, e.actor_kind, e.actor, e.event, v.data::json AS data FROM audit_entry e
             LEFT JOIN audit_value v ON v.stream = e.stream AND v.seq = e.seq ORDER BY e.stream, e.seq
             """;
@@ -102,17 +101,15 @@ class DataExportWriter {
             });
             percent.accept(100 * (before + ++written[0]) / steps);
         });
-        rows.query(
-                """
+        rows.query("""
                 SELECT 'logos/' || name AS name, content FROM community_logo_view
                 UNION ALL SELECT 'questionnaires/' || scheme || '.yaml', content FROM assessment_questionnaire
                 UNION ALL SELECT 'statements/' || statement || '.' || lower(format), content FROM finance_statement_file
                 UNION ALL SELECT 'models/' || release || '/' || name, content FROM modelling_file ORDER BY name
-                """,
-                (RowCallbackHandler) row -> within(() -> {
-                    begin(zip, row.getString("name"));
-                    zip.write(row.getBytes("content"));
-                }));
+                """, (RowCallbackHandler) row -> within(() -> {
+            begin(zip, row.getString("name"));
+            zip.write(row.getBytes("content"));
+        }));
     }
 
     /** Writes a table twice: as JSON and as CSV. */

@@ -17,8 +17,7 @@ import org.springframework.stereotype.Component;
 @DirectTableAccess("The data export copies every table.")
 class ExportedTables {
 
-    private static final String FOUND =
-            """
+    private static final String FOUND = """
             SELECT c.relname AS name, json_agg(json_build_object('name', a.attname, 'type', format_type(a.atttypid, NULL),
               'refers', (SELECT f.relname FROM pg_constraint k JOIN pg_class f ON f.oid = k.confrelid
                 WHERE k.conrelid = c.oid AND k.contype = 'f' AND k.conkey = ARRAY[a.attnum] LIMIT 1)) ORDER BY a.attnum) AS columns

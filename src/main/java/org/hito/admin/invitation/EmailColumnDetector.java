@@ -24,8 +24,9 @@ final class EmailColumnDetector {
     static void correct(Sheet sheet, List<@Nullable String> keys) {
         List<Integer> recognised = assigned(keys);
         List<Integer> others = others(sheet, keys);
-        boolean withAddresses = recognised.stream().anyMatch(column -> sheet.lines().stream()
-                .anyMatch(it -> it.cell(column).contains("@")));
+        boolean withAddresses = recognised.stream()
+                .anyMatch(column ->
+                        sheet.lines().stream().anyMatch(it -> it.cell(column).contains("@")));
         if (!recognised.isEmpty() && !withAddresses && !others.isEmpty()) {
             recognised.forEach(it -> keys.set(it, null));
             keys.set(others.get(0), EMAIL);

@@ -13,17 +13,14 @@ class InvitationRecords implements RecordDeclaration {
 
     @Override
     public List<RecordType<?>> recordTypes() {
-        return List.of(
-                RecordType.of("invitation-list", "spreadsheet_upload")
-                        .notCompared(
-                                "invitations and uploaded lists of people",
-                                "They are temporary. The accounts and their roles are compared.")
-                        .parts("invitation")
-                        .events(IdentityAuditEvents.INVITATION_WITHDRAWN, IdentityAuditEvents.PERSON_INVITED)
-                        .address("/invitation-lists/{id}")
-                        .with(
-                                new Aspect.Title(
-                                        """
+        return List.of(RecordType.of("invitation-list", "spreadsheet_upload")
+                .notCompared(
+                        "invitations and uploaded lists of people",
+                        "They are temporary. The accounts and their roles are compared.")
+                .parts("invitation")
+                .events(IdentityAuditEvents.INVITATION_WITHDRAWN, IdentityAuditEvents.PERSON_INVITED)
+                .address("/invitation-lists/{id}")
+                .with(new Aspect.Title("""
                         SELECT it.id, f.name FROM spreadsheet_upload it JOIN spreadsheet_upload_file f ON f.upload = it.id
                         WHERE it.id = ANY (:ids) AND it.importer = 'people'
                         """)));

@@ -36,7 +36,8 @@ public record PeopleList(
      * @param examples the column's first values
      * @param column the field that it is mapped to; null if it is not used
      */
-    public record ListColumn(String heading, List<String> examples, @Nullable PeopleColumn column) {}
+    public record ListColumn(
+            String heading, List<String> examples, @Nullable PeopleColumn column) {}
 
     /**
      * A skipped total row.

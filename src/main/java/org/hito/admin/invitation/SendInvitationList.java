@@ -42,7 +42,9 @@ public class SendInvitationList
     /** @param batch the id with which the import of the whole list is annulled */
     @Schema(name = "InvitedOfList")
     public record InvitedListEntry(
-            String displayName, PersonInvitations.IssuedInvitation sent, @JsonProperty("import") UUID batch) {}
+            String displayName,
+            PersonInvitations.IssuedInvitation sent,
+            @JsonProperty("import") UUID batch) {}
 
     private final PeopleImporter peopleImporter;
     private final UploadStore uploads;

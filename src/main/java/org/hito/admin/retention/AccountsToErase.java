@@ -50,8 +50,7 @@ class AccountsToErase implements ErasablePeople {
 
     /** The audit log also has the person's former mail addresses. */
     private List<String> loggedAddresses(UUID id) {
-        return jdbc.sql(
-                        """
+        return jdbc.sql("""
                         SELECT DISTINCT address
                         FROM audit_entry e JOIN audit_value v USING (stream, seq), audit_readable(v.data) d,
                           unnest(CASE WHEN e.event = 'identity.person-changed'
@@ -76,8 +75,7 @@ class AccountsToErase implements ErasablePeople {
 
     @Override
     public List<PersonMatch> search(String pattern, int most) {
-        return jdbc.sql(
-                        """
+        return jdbc.sql("""
                         SELECT id, display_name, username FROM person_view
                         WHERE NOT service AND username NOT LIKE 'erased-%' AND (display_name ILIKE :words OR email ILIKE :words)
                         ORDER BY display_name, id LIMIT :most
@@ -95,8 +93,7 @@ class AccountsToErase implements ErasablePeople {
     @Override
     public List<DueForErasure> due(Instant now) {
         int years = Objects.requireNonNull(RetentionPeriod.ACCOUNTS.years());
-        return jdbc.sql(
-                        """
+        return jdbc.sql("""
                         SELECT p.id, p.display_name, max(e.at) AS since FROM person_view p
                           JOIN audit_entry e ON e.stream = 'system' AND e.event = 'identity.person-disabled'
                           JOIN audit_value v ON v.stream = e.stream AND v.seq = e.seq AND position(p.id::text IN v.data) > 0

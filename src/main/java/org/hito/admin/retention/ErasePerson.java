@@ -32,7 +32,9 @@ import org.springframework.http.HttpStatus;
 public class ErasePerson implements InputCommand<PersonView, ErasePerson.Reason, None>, SubjectLoader<PersonView> {
 
     /** @param ground the legal basis; by default the person's own request */
-    public record Reason(@Schema(implementation = ErasureReason.class) @Nullable String ground) {}
+    public record Reason(
+            @Schema(implementation = ErasureReason.class) @Nullable
+            String ground) {}
 
     private final PersonErasure personErasure;
     private final Erasure erasure;

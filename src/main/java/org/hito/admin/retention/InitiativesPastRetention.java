@@ -22,8 +22,7 @@ class InitiativesPastRetention {
 
     List<DueForErasure> due(Instant now) {
         int years = Objects.requireNonNull(RetentionPeriod.WORK.years());
-        return jdbc.sql(
-                        """
+        return jdbc.sql("""
                         SELECT i.id, i.name, e.at AS since FROM initiative_view i
                           JOIN audit_stream s ON s.name = 'initiative:' || i.id JOIN audit_entry e ON e.stream = s.name AND e.seq = s.seq
                         WHERE i.status = 'CLOSED' AND e.at < ? ORDER BY since, i.id

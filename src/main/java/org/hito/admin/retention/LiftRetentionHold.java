@@ -29,7 +29,9 @@ import org.springframework.http.HttpStatus;
 @Irreversible("confirm.lift-hold")
 class LiftRetentionHold implements InputCommand<UUID, LiftRetentionHold.Lifting, None>, SubjectLoader<UUID> {
 
-    public record Lifting(@Schema(requiredMode = RequiredMode.REQUIRED) @Nullable String grounds) {}
+    public record Lifting(
+            @Schema(requiredMode = RequiredMode.REQUIRED) @Nullable
+            String grounds) {}
 
     private final RetentionHolds holds;
     private final People people;

@@ -28,7 +28,10 @@ public class SetRetentionHold implements InputCommand<None, SetRetentionHold.New
 
     /** @param about a person or contact, or null for everything */
     public record NewHold(
-            @Nullable UUID about, @Schema(requiredMode = RequiredMode.REQUIRED) @Nullable String grounds) {}
+            @Nullable UUID about,
+
+            @Schema(requiredMode = RequiredMode.REQUIRED) @Nullable
+            String grounds) {}
 
     @Schema(name = "MadeHold")
     public record CreatedHold(UUID id) {}

@@ -24,7 +24,11 @@ public class StorageUsage {
      * @param gone the last cleanup, or null if there was none
      */
     @Schema(name = "Stored")
-    public record Usage(StorageCategory kind, long bytes, @Nullable Long days, @Nullable LastCleanup gone) {}
+    public record Usage(
+            StorageCategory kind,
+            long bytes,
+            @Nullable Long days,
+            @Nullable LastCleanup gone) {}
 
     private final JdbcClient jdbc;
     private final CleanupLog cleanupLog;
@@ -44,15 +48,13 @@ public class StorageUsage {
     public List<Usage> all() {
         people.oversight().require();
         Map<StorageCategory, Long> bytes = new EnumMap<>(StorageCategory.class);
-        jdbc.sql(
-                        """
+        jdbc.sql("""
                         SELECT CASE WHEN relnamespace = 'hito_was'::regnamespace THEN 'hito_was.' ELSE 'public.' END || relname AS name,
                           pg_total_relation_size(oid) AS bytes
                         FROM pg_class WHERE relkind = 'r' AND relnamespace IN (current_schema()::regnamespace, 'hito_was'::regnamespace)
-                        """)
-                .query(row -> {
-                    bytes.merge(StorageCategory.of(row.getString("name")), row.getLong("bytes"), Long::sum);
-                });
+                        """).query(row -> {
+            bytes.merge(StorageCategory.of(row.getString("name")), row.getLong("bytes"), Long::sum);
+        });
         Map<StorageCategory, LastCleanup> last = cleanupLog.last();
         return Arrays.stream(StorageCategory.values())
                 .map(it -> new Usage(it, bytes.getOrDefault(it, 0L), days(it), last.get(it)))

@@ -100,9 +100,11 @@ public class ImportAnnulment implements Annullable<ImportBatch> {
 
     @Override
     public Optional<String> warning(ImportBatch batch) {
-        return approval(batch).map(it -> "import.needs-council").or(() -> batches.counts(batch.id()).stream()
-                .flatMap(it -> reverser.reversal(it.type()).flatMap(ImportReversal::warning).stream())
-                .findFirst());
+        return approval(batch)
+                .map(it -> "import.needs-council")
+                .or(() -> batches.counts(batch.id()).stream()
+                        .flatMap(it -> reverser.reversal(it.type()).flatMap(ImportReversal::warning).stream())
+                        .findFirst());
     }
 
     @Override
@@ -157,8 +159,9 @@ public class ImportAnnulment implements Annullable<ImportBatch> {
     }
 
     private Optional<ImportReversal.Link> link(String type, UUID id) {
-        return reverser.reversal(type).flatMap(it -> it.link(id)).or(() -> records.find(type, id)
-                .map(it -> new ImportReversal.Link(it.title(), it.page())));
+        return reverser.reversal(type)
+                .flatMap(it -> it.link(id))
+                .or(() -> records.find(type, id).map(it -> new ImportReversal.Link(it.title(), it.page())));
     }
 
     private ImportKind kind(ImportBatch batch) {

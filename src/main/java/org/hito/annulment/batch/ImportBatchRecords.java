@@ -58,10 +58,7 @@ class ImportBatchRecords implements RecordDeclaration {
                         List.of(BATCH),
                         List.of("importKind", "file", "recordedAt", Comparison.AUTHOR),
                         Comparison.Match.LAST,
-                        rows.of(
-                                PAGE,
-                                BATCH,
-                                """
+                        rows.of(PAGE, BATCH, """
                 SELECT id AS batch, initiative, kind AS "importKind", file_name AS file, at AS "recordedAt", person AS actor
                 FROM import_batch
                 """),

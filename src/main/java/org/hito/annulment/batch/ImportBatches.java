@@ -78,8 +78,7 @@ public class ImportBatches {
     /** Add a record after those that it depends on, because an annulment goes through them in reverse. One statement stores them all. */
     @Transactional(propagation = Propagation.MANDATORY)
     public void add(UUID batch, List<ImportItem> items) {
-        jdbc.sql(
-                        """
+        jdbc.sql("""
                         INSERT INTO import_item (batch, type, record, replaced)
                         SELECT ?, type, record, replaced
                         FROM unnest(?::text[], ?::uuid[], ?::text[]) WITH ORDINALITY it (type, record, replaced, n) ORDER BY n
@@ -101,12 +100,10 @@ public class ImportBatches {
 
     /** The latest imports of a kind, the newest first. The caller applies the read rule. */
     public List<Listed> recent(String kind, @Nullable UUID initiative) {
-        return jdbc.sql(
-                        """
+        return jdbc.sql("""
                         SELECT *, NOT (%s) AS annulled FROM import_batch it
                         WHERE kind = ? AND initiative IS NOT DISTINCT FROM ?::uuid ORDER BY at DESC, id LIMIT ?
-                        """
-                                .formatted(Annulments.notAnnulled(ImportBatch.TYPE, "it.id")))
+                        """.formatted(Annulments.notAnnulled(ImportBatch.TYPE, "it.id")))
                 .param(kind)
                 .param(initiative)
                 .param(RECENT)
@@ -120,16 +117,10 @@ public class ImportBatches {
     }
 
     public Map<UUID, List<Count>> counts(Collection<UUID> batches) {
-        return jdbc
-                .sql(
-                        """
+        return jdbc.sql("""
                         SELECT batch, type, count(*) - count(replaced) AS created, count(replaced) AS replaced, count(kept) AS kept
                         FROM import_item WHERE batch = ANY (?) GROUP BY batch, type ORDER BY min(position)
-                        """)
-                .param(batches.toArray(UUID[]::new))
-                .query(Rows.of(Count.class))
-                .list()
-                .stream()
+                        """).param(batches.toArray(UUID[]::new)).query(Rows.of(Count.class)).list().stream()
                 .collect(Collectors.groupingBy(Count::batch));
     }
 
@@ -159,8 +150,7 @@ public class ImportBatches {
 
     void keep(UUID batch, Map<ImportItem, KeptReason> kept) {
         List<ImportItem> items = List.copyOf(kept.keySet());
-        jdbc.sql(
-                        """
+        jdbc.sql("""
                         UPDATE import_item it SET kept = sent.reason FROM unnest(?::text[], ?::uuid[], ?::text[]) sent (type, record, reason)
                         WHERE it.batch = ? AND it.type = sent.type AND it.record = sent.record
                         """)

@@ -27,7 +27,11 @@ public class RecordActions {
      * @param obstacle why the record cannot be annulled now. Null for somebody who may never annul it
      */
     public record Links(
-            String path, boolean correct, boolean annul, boolean changes, @Nullable ProblemException obstacle) {
+            String path,
+            boolean correct,
+            boolean annul,
+            boolean changes,
+            @Nullable ProblemException obstacle) {
 
         public boolean hasDependents() {
             return obstacle instanceof DependentRecords dependents && dependents.hasDetails();

@@ -18,7 +18,11 @@ import org.springframework.web.bind.annotation.RestController;
 class RecordTypeApi {
 
     /** @param reason why a type is neither correctable nor annullable here, and what to do instead */
-    record RecordTypeJson(String name, boolean correctable, boolean annullable, @Nullable String reason) {}
+    record RecordTypeJson(
+            String name,
+            boolean correctable,
+            boolean annullable,
+            @Nullable String reason) {}
 
     record RecordTypeList(List<RecordTypeJson> items) {}
 

@@ -45,7 +45,8 @@ public class AddGapTodo
 
     /** By default, the to-do goes to the current user and is due in {@link #DAYS_TO_DO} days. */
     public record GapTodoInput(
-            @Schema(format = "uuid") @Nullable String assignee, @Schema(format = "date") @Nullable String due) {}
+            @Schema(format = "uuid") @Nullable String assignee,
+            @Schema(format = "date") @Nullable String due) {}
 
     private final Assessor assessor;
     private final Gaps gaps;

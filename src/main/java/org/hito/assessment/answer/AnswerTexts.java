@@ -110,8 +110,9 @@ class AnswerTexts {
         Stream<String> naming = table.columns().keySet().stream()
                 .filter(readable.and(it -> !NOT_NAMING.contains(it)))
                 .limit(NAMING_COLUMNS);
-        Stream<String> dates = query.where().stream().map(RowFilter::column).filter(it -> table.column(it)
-                .isDate());
+        Stream<String> dates = query.where().stream()
+                .map(RowFilter::column)
+                .filter(it -> table.column(it).isDate());
         return Stream.of(
                         naming,
                         query.matching().stream().map(RowFilter::column),

@@ -40,7 +40,8 @@ public record AssessmentItem(
 
     /** @param record the id of the row in its live table; null for a link to a page */
     @Schema(name = "AssessmentEvidence")
-    public record Evidence(String text, String url, @Nullable String record) {}
+    public record Evidence(
+            String text, String url, @Nullable String record) {}
 
     @Schema(name = "AssessmentTodo")
     public record GapTodo(UUID id, String item, String assigneeName, LocalDate due, boolean done) {}

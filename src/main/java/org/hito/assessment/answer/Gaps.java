@@ -25,17 +25,11 @@ class Gaps {
 
     /** The open to-do of each item, or else the completed one that was due last. */
     Map<String, GapTodo> todosByItem(UUID initiative, String scheme) {
-        return jdbc
-                .sql(
-                        """
+        return jdbc.sql("""
                         SELECT DISTINCT ON (g.item) t.id, g.item, p.display_name AS assignee_name, t.due, t.done
                         FROM assessment_gap g JOIN inbox_todo_view t ON t.id = g.todo JOIN person_view p ON p.id = t.assignee
                         WHERE g.initiative = ? AND g.scheme = ? ORDER BY g.item, t.done, t.due DESC, t.id
-                        """)
-                .params(initiative, scheme)
-                .query(TODO)
-                .list()
-                .stream()
+                        """).params(initiative, scheme).query(TODO).list().stream()
                 .collect(Collectors.toMap(GapTodo::item, it -> it));
     }
 

@@ -30,7 +30,8 @@ public record Questionnaire(String id, Text title, Text description, List<Item> 
 
     /** Both bounds are inclusive, and at least one is set. */
     @Schema(name = "AssessmentThreshold")
-    public record Threshold(@Nullable BigDecimal min, @Nullable BigDecimal max) {
+    public record Threshold(
+            @Nullable BigDecimal min, @Nullable BigDecimal max) {
 
         public boolean isMetBy(BigDecimal value) {
             return (min == null || value.compareTo(min) >= 0) && (max == null || value.compareTo(max) <= 0);

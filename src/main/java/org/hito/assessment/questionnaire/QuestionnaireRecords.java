@@ -21,8 +21,7 @@ import org.springframework.stereotype.Component;
 class QuestionnaireRecords implements RecordDeclaration {
 
     /** The fields of the audit entry. */
-    static final String FIELDS =
-            """
+    static final String FIELDS = """
             scheme AS "questionnaireId", title AS "questionnaireTitle", title_en AS "questionnaireEnglishTitle",
             encode(sha256(content), 'hex') AS "questionnaireHash", withdrawn AS "questionnaireWithdrawn"
             """;

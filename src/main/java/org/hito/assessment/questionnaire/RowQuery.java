@@ -35,7 +35,8 @@ public record RowQuery(
     private static final BigDecimal MONTHS_PER_YEAR = BigDecimal.valueOf(12);
 
     /** @param cited begins with the {@code counted} records; both parts have the newest first */
-    public record Result(List<CitedRow> cited, int counted, @Nullable BigDecimal value) {
+    public record Result(
+            List<CitedRow> cited, int counted, @Nullable BigDecimal value) {
 
         public static final Result EMPTY = new Result(List.of(), 0, null);
     }

@@ -55,5 +55,9 @@ public record PerformanceReport(
      */
     @Schema(name = "PathPerformance")
     public record PathMetrics(
-            String flow, String question, String name, @Nullable Integer cases, @Nullable Integer percent) {}
+            String flow,
+            String question,
+            String name,
+            @Nullable Integer cases,
+            @Nullable Integer percent) {}
 }

@@ -10,8 +10,7 @@ import io.swagger.v3.oas.annotations.media.Schema;
 @Schema(name = "Clue")
 public enum RedFlag {
     /** The person who prepared something also decided on it. */
-    SAME_PERSON(
-            """
+    SAME_PERSON("""
             JOIN LATERAL (SELECT p.seq, NULL::text AS day FROM audit_entry p JOIN audit_value w USING (stream, seq)
               WHERE p.stream = e.stream AND p.seq < e.seq AND p.actor = coalesce(CAST(d ->> 'person' AS uuid), e.actor)
                 AND p.event = ANY (CASE e.event WHEN 'project.gate-decided' THEN ARRAY['project.proposed', 'project.idea-revised',
@@ -28,8 +27,7 @@ public enum RedFlag {
      * A firm votes on a matter to which it is a party, or is paid where it votes or contributes. Any of its names in the
      * directory counts.
      */
-    SAME_FIRM(
-            """
+    SAME_FIRM("""
             CROSS JOIN LATERAL (SELECT CASE WHEN e.event = 'actor.contribution-spent' AND d -> 'payee' IS NULL THEN :moved-to
               WHEN e.event IN ('project.money-spent', 'actor.contribution-spent') THEN d ->> 'payee' ELSE d ->> 'institution' END AS name OFFSET 0) party
             CROSS JOIN LATERAL firm_named(party.name) firm
@@ -49,16 +47,14 @@ public enum RedFlag {
                 WHERE w.stream = e.stream AND w.seq < e.seq AND w.data ~ '"parties":\\["' AND audit_readable(w.data) ->> 'title' = d ->> 'title'))
             """),
     /** Money was spent without a supporting file. */
-    NO_RECEIPT(
-            """
+    NO_RECEIPT("""
             CROSS JOIN (SELECT NULL::bigint AS seq, NULL::text AS day) other
             WHERE e.event IN ('project.money-spent', 'actor.contribution-spent')
               AND coalesce(d ->> 'expense', '') NOT IN (SELECT record::text FROM annulment WHERE type = 'movement')
               AND coalesce(d -> 'documents', CASE e.event WHEN 'project.money-spent' THEN :spent-files ELSE :moved-files END) = '[]'
             """),
     /** An entry is backdated: it refers to a date long before it was written. */
-    DATED_BACK(
-            """
+    DATED_BACK("""
             JOIN LATERAL (SELECT NULL::bigint AS seq, min(told) AS day
               FROM unnest(ARRAY[d ->> 'day', d ->> 'spentOn', d ->> 'date']) told
               WHERE told ~ '^\\d{4}-\\d\\d-\\d\\d$' AND told < to_char(e.at AT TIME ZONE :zone - :back * interval '1 day', 'YYYY-MM-DD')) other
@@ -67,8 +63,7 @@ public enum RedFlag {
               AND e.event NOT LIKE 'results.baseline-%'
             """),
     /** Something finished was reopened, corrected or annulled. */
-    REOPENED(
-            """
+    REOPENED("""
             LEFT JOIN LATERAL (SELECT p.seq, NULL::text AS day FROM audit_entry p JOIN audit_value w USING (stream, seq)
               WHERE e.event IN (:became) AND p.stream = e.stream AND p.seq < e.seq AND p.event IN (:became)
                 AND audit_readable(w.data) ->> 'commitment' = d ->> 'commitment' ORDER BY p.seq DESC LIMIT 1) other ON true
@@ -84,8 +79,7 @@ public enum RedFlag {
      * A milestone was decided after its planned date, a gate was decided after its task was due, or something lapsed without
      * a decision.
      */
-    LATE(
-            """
+    LATE("""
             LEFT JOIN LATERAL (SELECT NULL::bigint AS seq, m.planned::text AS day FROM initiative_milestone_view m
               WHERE m.initiative = CASE WHEN e.event = 'initiative.milestone-decided' THEN CAST(substr(e.stream, 12) AS uuid) END
                 AND 'M' || (m.position + 1) = d ->> 'milestone' AND m.planned < (e.at AT TIME ZONE :zone)::date
@@ -98,21 +92,18 @@ public enum RedFlag {
               AND (other.day IS NOT NULL OR e.event NOT IN ('initiative.milestone-decided', 'project.gate-decided'))
             """),
     /** Without the votes that a secretary recorded by phone, the result would be different or there would be no quorum. */
-    PHONE_VOTES(
-            """
+    PHONE_VOTES("""
             CROSS JOIN (SELECT NULL::bigint AS seq, NULL::text AS day) other
             WHERE e.event = 'council.round-closed' AND d ->> 'onlyByPhoneVotes' = 'true'
             """),
     /** A member disputes a counted vote that was recorded in her name. */
-    LATE_OBJECTION(
-            """
+    LATE_OBJECTION("""
             CROSS JOIN (SELECT NULL::bigint AS seq, NULL::text AS day) other
             WHERE e.event IN ('council.vote-objected-late', 'council.round-closed') AND d -> 'dependence' IS NOT NULL
             """),
 
     /** A project passed a gate although its records contradicted a high rating. */
-    GATE_WARNING(
-            """
+    GATE_WARNING("""
             CROSS JOIN (SELECT NULL::bigint AS seq, NULL::text AS day) other
             WHERE e.event = 'project.gate-decided' AND d ->> 'decision' = 'GO' AND d ->> 'warnings' IS NOT NULL
             """);
@@ -120,8 +111,7 @@ public enum RedFlag {
     /** Hito's own choice: recording something within a month is normal. */
     public static final int DAYS_BACK = 30;
 
-    static final String BALLOTS =
-            """
+    static final String BALLOTS = """
             'council.ballot-cast', 'council.ballot-changed', 'council.ballot-cast-for', 'council.ballot-changed-for', 'council.ballot-by-hand',
             'council.ballot-by-phone', 'council.secret-ballot-cast', 'council.choice-cast', 'council.choice-changed', 'council.choice-by-hand'""";
 
@@ -151,7 +141,6 @@ public enum RedFlag {
         return """
                 (SELECT %1$s %2$s = CAST(d ->> '%3$s' AS uuid) ORDER BY it.recorded_at, it.id
                   OFFSET (SELECT count(*) FROM audit_entry p JOIN audit_value w USING (stream, seq) WHERE p.stream = e.stream
-                    AND p.event = e.event AND p.seq < e.seq AND audit_readable(w.data) ->> '%3$s' = d ->> '%3$s') LIMIT 1)"""
-                .formatted(value, rows, rows.substring(rows.lastIndexOf('.') + 1));
+                    AND p.event = e.event AND p.seq < e.seq AND audit_readable(w.data) ->> '%3$s' = d ->> '%3$s') LIMIT 1)""".formatted(value, rows, rows.substring(rows.lastIndexOf('.') + 1));
     }
 }

@@ -23,20 +23,17 @@ class RedFlagScanner {
     private static final int HISTORIES = 20;
 
     /** Planning takes longer than executing, and PostgreSQL caches a plan only if no parameter value would give a cheaper one. */
-    private static final String NEW =
-            """
+    private static final String NEW = """
             SELECT s.name AS stream, coalesce(l.seq, 0) AS after, s.seq AS until
             FROM audit_stream s LEFT JOIN portfolio_clue_looked l ON l.stream = s.name
             WHERE s.seq > coalesce(l.seq, 0) AND s.name > (SELECT :after) ORDER BY s.name LIMIT %d
-            """
-                    .formatted(HISTORIES);
+            """.formatted(HISTORIES);
 
     private static final String ALL =
             "SELECT s.name AS stream, 0 AS after, s.seq AS until FROM audit_stream s WHERE s.name > :after ORDER BY s.name LIMIT "
                     + HISTORIES;
 
-    private static final String FOUND =
-            """
+    private static final String FOUND = """
             SELECT '%s' AS clue, e.at, e.stream, e.seq
             FROM asked JOIN audit_entry e ON e.stream = asked.stream AND e.seq > asked.after AND e.seq <= asked.until
             JOIN audit_value v ON v.stream = e.stream AND v.seq = e.seq
@@ -44,8 +41,7 @@ class RedFlagScanner {
             %s
             """;
 
-    private static final String LOOK =
-            """
+    private static final String LOOK = """
             WITH asked AS MATERIALIZED (%s),
             found AS (INSERT INTO portfolio_clue (clue, at, stream, seq) %s ON CONFLICT DO NOTHING)
             INSERT INTO portfolio_clue_looked AS l (stream, seq) SELECT stream, until FROM asked
@@ -78,8 +74,7 @@ class RedFlagScanner {
      * Leaves out the payments to firms that neither vote nor contribute in the stream. It looks each payee up once, whereas
      * {@link RedFlag#SAME_FIRM} reads all earlier ballots and pledges for each payment.
      */
-    private static final String ONLY_RELATED_PAYEES =
-            """
+    private static final String ONLY_RELATED_PAYEES = """
             AND (d -> 'payee' IS NULL OR (v.stream, d ->> 'payee') IN (
               WITH paid AS MATERIALIZED (
                 SELECT p.stream, array_agg(DISTINCT audit_readable(w.data) ->> 'payee') AS payees,
@@ -90,11 +85,9 @@ class RedFlagScanner {
                 JOIN audit_value w ON w.stream = p.stream AND w.seq = p.seq
                 WHERE p.event IN ('project.money-spent', 'actor.contribution-spent') GROUP BY p.stream)
               SELECT paid.stream, payee FROM paid, unnest(payees) payee, firm_named(payee) named WHERE named.keys && related))
-            """
-                    .formatted(RedFlag.BALLOTS);
+            """.formatted(RedFlag.BALLOTS);
 
-    private static final String HIDDEN =
-            """
+    private static final String HIDDEN = """
             WITH asked AS MATERIALIZED (SELECT stream, 0 AS after, seq AS until FROM portfolio_clue_looked), found AS (%s)
             SELECT DISTINCT stream, seq FROM found f
             WHERE NOT EXISTS (SELECT 1 FROM portfolio_clue c WHERE c.stream = f.stream AND c.seq = f.seq AND c.clue = f.clue)

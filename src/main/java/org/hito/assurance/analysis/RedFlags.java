@@ -35,8 +35,7 @@ import org.springframework.stereotype.Component;
 public class RedFlags {
 
     /** The entry and the values of a stored red flag {@code c}. */
-    private static final String VALUES =
-            """
+    private static final String VALUES = """
             JOIN audit_entry e ON e.stream = c.stream AND e.seq = c.seq
             JOIN audit_value v ON v.stream = c.stream AND v.seq = c.seq
             CROSS JOIN LATERAL (SELECT audit_readable(v.data) AS d) told
@@ -46,14 +45,12 @@ public class RedFlags {
      * Reads in list order, so that only one page of entries is evaluated again. Hiding the limit from the planner makes it
      * use the index instead of sorting all rows.
      */
-    private static final String ENTRIES =
-            """
+    private static final String ENTRIES = """
             SELECT e.stream, e.seq, e.at, other.seq AS other, other.day,
               to_jsonb(other) ->> 'firm' AS firm, (to_jsonb(other) ->> 'registered')::boolean AS registered
             FROM (SELECT * FROM portfolio_clue c WHERE c.clue = :clue AND c.at >= :from AND c.at < :until%s
               ORDER BY c.at DESC, c.stream, c.seq DESC LIMIT (SELECT 2147483647)) c
-            """
-                    + VALUES;
+            """ + VALUES;
 
     /** The kinds that an annulment or a new date can take back, so that counting them must test them again. */
     private static final Set<RedFlag> CAN_CLEAR = Set.of(RedFlag.NO_RECEIPT, RedFlag.LATE);
@@ -85,7 +82,11 @@ public class RedFlags {
     public record Firm(String name, boolean registered) {}
 
     private record Row(
-            EntryRef place, Instant at, @Nullable EntryRef before, @Nullable String day, @Nullable Firm firm) {}
+            EntryRef place,
+            Instant at,
+            @Nullable EntryRef before,
+            @Nullable String day,
+            @Nullable Firm firm) {}
 
     private final AuditLogBrowser auditLogBrowser;
     private final RedFlagScanner scanner;

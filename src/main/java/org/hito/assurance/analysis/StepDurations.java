@@ -57,10 +57,15 @@ public class StepDurations {
     }
 
     /** @param calls the model that the step calls, or null */
-    public record Line(StepDuration taken, String name, @Nullable String calls) {}
+    public record Line(
+            StepDuration taken, String name, @Nullable String calls) {}
 
     /** @param longest the step with the longest median duration, or null if no step has been completed */
-    public record Report(String model, String name, List<Line> lines, @Nullable Line longest) {}
+    public record Report(
+            String model,
+            String name,
+            List<Line> lines,
+            @Nullable Line longest) {}
 
     /**
      * One execution of a step.
@@ -70,7 +75,12 @@ public class StepDurations {
      * @param task the step's task, or null if it waited for something else
      */
     public record Case(
-            String step, String about, Duration took, Stay stay, @Nullable String path, @Nullable String task) {}
+            String step,
+            String about,
+            Duration took,
+            Stay stay,
+            @Nullable String path,
+            @Nullable String task) {}
 
     private final AuditLogBrowser auditLogBrowser;
     private final InitiativeAccess access;

@@ -9,7 +9,12 @@ import org.jspecify.annotations.Nullable;
  * @param name its current name, or its last one if it was removed
  * @param before the previous value, or null if there is none to show
  */
-public record VersionChange(Kind kind, String element, String name, @Nullable String before, @Nullable String after) {
+public record VersionChange(
+        Kind kind,
+        String element,
+        String name,
+        @Nullable String before,
+        @Nullable String after) {
 
     public enum Kind {
         ADDED,

@@ -26,12 +26,11 @@ class FindingAuditWriter {
     }
 
     void stepAdded(Finding it, Finding.Step step) {
-        String event =
-                switch (step.act()) {
-                    case ANSWERED -> AssuranceAuditEvents.FINDING_ANSWERED;
-                    case RETURNED -> AssuranceAuditEvents.FINDING_RETURNED;
-                    case CLOSED -> AssuranceAuditEvents.FINDING_CLOSED;
-                };
+        String event = switch (step.act()) {
+            case ANSWERED -> AssuranceAuditEvents.FINDING_ANSWERED;
+            case RETURNED -> AssuranceAuditEvents.FINDING_RETURNED;
+            case CLOSED -> AssuranceAuditEvents.FINDING_CLOSED;
+        };
         auditLog.record(of(it, event)
                 .with("words", step.words())
                 .with("givenAt", step.at().toString()));

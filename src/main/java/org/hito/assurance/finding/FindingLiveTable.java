@@ -10,16 +10,13 @@ final class FindingLiveTable {
     private FindingLiveTable() {}
 
     static LiveTable of() {
-        return LiveTable.of(
-                        "findings",
-                        """
+        return LiveTable.of("findings", """
                         finding it
                           LEFT JOIN LATERAL (SELECT owner, due FROM finding_handover WHERE finding = it.id
                             ORDER BY ordinal DESC LIMIT 1) handover ON true
                           LEFT JOIN LATERAL (SELECT act, at FROM finding_step WHERE finding = it.id
                             ORDER BY ordinal DESC LIMIT 1) step ON true
-                        """,
-                        "/findings/{it.id}")
+                        """, "/findings/{it.id}")
                 .visibleIf(scope -> FindingTable.OWN)
                 .filteredBy("false")
                 .integer("number", "it.number")

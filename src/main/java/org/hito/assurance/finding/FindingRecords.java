@@ -70,8 +70,7 @@ class FindingRecords implements RecordDeclaration {
                                 List.of(FINDING),
                                 List.of("number", TEXT, WORDS, "entry", "person", "due", AUTHOR, "setAt"),
                                 Match.LAST,
-                                of(
-                                        """
+                                of("""
                                         SELECT id AS finding, number, title AS text, words, entry, owner AS person, due, writer AS actor,
                                           written_at AS "setAt" FROM finding
                                         """),
@@ -86,8 +85,7 @@ class FindingRecords implements RecordDeclaration {
                                 List.of(FINDING),
                                 List.of(STATUS, WORDS, AUTHOR, "givenAt"),
                                 Match.EACH,
-                                of(
-                                        """
+                                of("""
                                         SELECT finding, 'finding.' || lower(act) AS status, words, person AS actor, at AS "givenAt" FROM finding_step
                                         """),
                                 FindingRecords::unlessErased)
@@ -98,8 +96,7 @@ class FindingRecords implements RecordDeclaration {
                         List.of(FINDING),
                         List.of("person", "due", AUTHOR, "givenAt"),
                         Match.EACH,
-                        of(
-                                """
+                        of("""
                                 SELECT finding, owner AS person, due, given_by AS actor, at AS "givenAt" FROM finding_handover
                                 """)),
                 new Comparison(
@@ -112,8 +109,7 @@ class FindingRecords implements RecordDeclaration {
                         List.of(FINDING),
                         List.of(STATUS),
                         Match.LAST,
-                        of(
-                                """
+                        of("""
                                 SELECT id AS finding, coalesce((SELECT 'finding.' || lower(act) FROM finding_step s WHERE s.finding = f.id
                                   ORDER BY ordinal DESC LIMIT 1), 'finding.written') AS status FROM finding f
                                 """)));

@@ -26,8 +26,7 @@ class FindingTable {
 
     private static final Rows<Finding> ROW = Rows.of(Finding.class);
 
-    private static final String SELECT =
-            """
+    private static final String SELECT = """
             SELECT f.id, f.number, f.title, f.words, f.entry, coalesce(h.owner, f.owner) AS owner, coalesce(h.due, f.due) AS due, f.writer,
               f.written_at, (SELECT coalesce(json_agg(json_build_object('act', s.act, 'words', s.words, 'person', s.person, 'at', s.at)
               ORDER BY s.ordinal), '[]') FROM finding_step s WHERE s.finding = f.id) AS steps
@@ -36,8 +35,7 @@ class FindingTable {
             """;
 
     /** The condition that {@code :person} has to answer the finding {@code it}, or answered it. */
-    static final String OWN =
-            """
+    static final String OWN = """
             coalesce((SELECT owner FROM finding_handover WHERE finding = it.id ORDER BY ordinal DESC LIMIT 1), it.owner) = :person
             OR EXISTS (SELECT 1 FROM finding_step s WHERE s.finding = it.id AND s.act = 'ANSWERED' AND s.person = :person)
             """;
@@ -59,8 +57,7 @@ class FindingTable {
     }
 
     void add(Finding it) {
-        jdbc.sql(
-                        """
+        jdbc.sql("""
                         INSERT INTO finding (id, number, title, words, entry, owner, due, writer, written_at)
                         VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?)
                         """)
@@ -98,8 +95,7 @@ class FindingTable {
 
     /** Stores a reassignment. */
     void reassign(UUID finding, UUID owner, LocalDate due, UUID by, Instant at) {
-        jdbc.sql(
-                        """
+        jdbc.sql("""
                         INSERT INTO finding_handover (finding, ordinal, owner, due, given_by, at)
                         SELECT :finding, count(*) + 1, :owner, :due, :by, :at FROM finding_handover WHERE finding = :finding
                         """)
@@ -113,8 +109,7 @@ class FindingTable {
 
     /** Whether the person was ever the finding's owner. */
     boolean wasGivenTo(UUID finding, UUID person) {
-        return jdbc.sql(
-                        """
+        return jdbc.sql("""
                         SELECT EXISTS (SELECT 1 FROM finding WHERE id = :finding AND owner = :person)
                           OR EXISTS (SELECT 1 FROM finding_handover WHERE finding = :finding AND owner = :person)
                         """)
@@ -132,13 +127,9 @@ class FindingTable {
     private record Open() {}
 
     private List<Finding> readOpen() {
-        return jdbc.sql(
-                        SELECT
-                                + """
+        return jdbc.sql(SELECT + """
                          WHERE NOT EXISTS (SELECT 1 FROM finding_step c WHERE c.finding = f.id AND c.act = 'CLOSED') ORDER BY f.number
-                        """)
-                .query(ROW)
-                .list();
+                        """).query(ROW).list();
     }
 
     /** By id. */
@@ -170,9 +161,7 @@ class FindingTable {
      */
     PageOf<Finding> page(@Nullable UUID owner, @Nullable String after, int limit) {
         Cursor cursor = Cursor.parse(after, 1);
-        List<Finding> rows = jdbc.sql(
-                        SELECT
-                                + """
+        List<Finding> rows = jdbc.sql(SELECT + """
                          WHERE (:owner::uuid IS NULL OR coalesce(h.owner, f.owner) = :owner::uuid OR EXISTS (SELECT 1 FROM finding_step a
                            WHERE a.finding = f.id AND a.act = 'ANSWERED' AND a.person = :owner::uuid)) AND f.number < :before
                         ORDER BY f.number DESC LIMIT :rows
@@ -187,14 +176,12 @@ class FindingTable {
 
     /** The same findings for the list page, with the columns {@code owner_name} and {@code status}. */
     SqlSource<Finding> source(@Nullable UUID owner) {
-        String select =
-                """
+        String select = """
                 SELECT it.*, (SELECT display_name FROM person_view p WHERE p.id = it.owner) AS owner_name,
                   coalesce((SELECT replace(act, 'RETURNED', 'OPEN') FROM finding_step s WHERE s.finding = it.id
                     ORDER BY ordinal DESC LIMIT 1), 'OPEN') AS status
                 FROM (%s) it WHERE %s
-                """
-                        .formatted(SELECT, owner == null ? "true" : OWN);
+                """.formatted(SELECT, owner == null ? "true" : OWN);
         return SqlSource.of(jdbc, select, ROW).param("person", owner).descending(SortKey.number("number"));
     }
 }

@@ -42,7 +42,9 @@ public class ReassignFinding
     private static final String ANSWER = "UserTask_AnswerFinding";
 
     /** @param due the default is the current due date or, if that has passed, that of a new finding */
-    public record NewOwner(@Nullable String owner, @Schema(format = "date") @Nullable String due) {}
+    public record NewOwner(
+            @Nullable String owner,
+            @Schema(format = "date") @Nullable String due) {}
 
     private final Findings findings;
     private final FindingTable table;

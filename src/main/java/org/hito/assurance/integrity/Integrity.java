@@ -13,7 +13,10 @@ import org.jspecify.annotations.Nullable;
  * @param differences records and process steps that differ from the entries
  * @param stepsProvenSince when older process steps were first recorded, or null if there are none
  */
-public record Integrity(Verdict chain, List<Difference> differences, @Nullable Instant stepsProvenSince) {
+public record Integrity(
+        Verdict chain,
+        List<Difference> differences,
+        @Nullable Instant stepsProvenSince) {
 
     public boolean whole() {
         return chain.whole() && differences.isEmpty();

@@ -138,8 +138,7 @@ public class ProcessRecords implements RecordDeclaration {
     /** By the business key of a tree, the initiative that it belongs to. */
     private Map<String, UUID> initiatives(List<HistoryMismatch> mismatches) {
         Map<String, UUID> initiatives = new HashMap<>();
-        jdbc.sql(
-                        """
+        jdbc.sql("""
                         SELECT id::text AS key, id AS initiative FROM initiative WHERE id::text = ANY (:keys)
                         UNION SELECT id::text, initiative FROM project WHERE id::text = ANY (:keys)
                         UNION SELECT business_key, initiative FROM inbox_task WHERE business_key = ANY (:keys) AND initiative IS NOT NULL

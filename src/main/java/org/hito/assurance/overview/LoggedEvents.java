@@ -77,8 +77,7 @@ public class LoggedEvents {
         }
     }
 
-    private static final String SELECT =
-            """
+    private static final String SELECT = """
         SELECT md5(e.stream || '/' || e.seq)::uuid AS id, e.stream, e.seq, e.at, v.data, i.name AS initiative,
                p.display_name AS person, p.username, by_vote,
                CASE WHEN e.event ~ '(corrected|amended)$' OR v.data LIKE '%"replacedBy":"%' THEN 'CORRECTION'

@@ -10,7 +10,8 @@ import org.jspecify.annotations.Nullable;
  * @param at the path within the entry, such as {@code data/sha256}
  * @param sha256 the hash stored there, if known
  */
-record AuditValueLocation(AuditStream stream, long entry, String at, @Nullable String sha256) {
+record AuditValueLocation(
+        AuditStream stream, long entry, String at, @Nullable String sha256) {
 
     AuditValueLocation(AuditStream stream, long entry, String at) {
         this(stream, entry, at, null);

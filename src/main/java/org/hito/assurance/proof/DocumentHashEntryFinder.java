@@ -55,7 +55,8 @@ final class DocumentHashEntryFinder {
      * @param name the name under which the body received it
      * @param address the URL of its page, or null if the entry has none
      */
-    record SubmittedDocument(String item, String name, @Nullable String address, AuditValueLocation place) {}
+    record SubmittedDocument(
+            String item, String name, @Nullable String address, AuditValueLocation place) {}
 
     /** Forms, models and tables that the entries name with their version. */
     final SortedSet<String> references = new TreeSet<>();

@@ -49,7 +49,9 @@ class ExpenseSampleProof {
         String name = messages.getMessage(
                 "proof.sample.expenses.title", new Object[] {criteria.seed()}, LocaleContextHolder.getLocale());
         return new Proofs.Proof(
-                name, FILE, (out, percent) -> proofs.ofExcerpt(currentUser.as(asking, () -> excerpt(name, criteria)))
+                name,
+                FILE,
+                (out, percent) -> proofs.ofExcerpt(currentUser.as(asking, () -> excerpt(name, criteria)))
                         .writeTo(out, percent));
     }
 

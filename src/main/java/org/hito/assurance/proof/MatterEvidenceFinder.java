@@ -44,8 +44,9 @@ class MatterEvidenceFinder {
                 .flatMap(it -> it.documents().stream());
         Stream<String> named = Stream.concat(
                         dossiers.ofItem(item.id()).map(FrozenDossier::content).stream(),
-                        item.papers().stream().flatMap(itemDocument -> frozenDocuments.stream()
-                                .flatMap(it -> it.text(itemDocument.href()).stream())))
+                        item.papers().stream()
+                                .flatMap(itemDocument ->
+                                        frozenDocuments.stream().flatMap(it -> it.text(itemDocument.href()).stream())))
                 .flatMap(it -> NAMED.matcher(it).results())
                 .map(it -> it.group(1));
         Stream<String> given = item.papers().stream().map(it -> it.href().replaceFirst(".*/", ""));

@@ -155,9 +155,10 @@ class ProofDecisionPages {
         DocumentsByStem(List<ProofDocument> documents) {
             stems = documents.stream()
                     .collect(Collectors.groupingBy(it -> stem(it.path()), LinkedHashMap::new, Collectors.toList()));
-            documents.stream().filter(it -> it.of().containsKey("item")).forEach(it -> items.computeIfAbsent(
-                            it.of().getOrDefault("item", ""), item -> new TreeSet<>())
-                    .add(stem(it.path())));
+            documents.stream()
+                    .filter(it -> it.of().containsKey("item"))
+                    .forEach(it -> items.computeIfAbsent(it.of().getOrDefault("item", ""), item -> new TreeSet<>())
+                            .add(stem(it.path())));
         }
 
         private static String stem(String path) {

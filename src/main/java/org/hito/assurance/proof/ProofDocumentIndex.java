@@ -36,7 +36,8 @@ class ProofDocumentIndex {
      * @param kind its label is {@code proof.paper.<kind>}
      * @param from distinguishes documents with the same name by date, person and context; otherwise null
      */
-    public record Listed(String path, String name, String kind, @Nullable String from) {
+    public record Listed(
+            String path, String name, String kind, @Nullable String from) {
 
         Listed of(@Nullable String other) {
             return new Listed(path, name, kind, other);

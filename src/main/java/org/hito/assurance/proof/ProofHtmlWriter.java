@@ -40,7 +40,8 @@ class ProofHtmlWriter {
     private static final int AT_A_TIME = 500;
 
     /** @param entry the link to the audit entry that differs, or null if there is none */
-    public record TamperedRecord(DifferenceFormatter.Line it, @Nullable String entry) {}
+    public record TamperedRecord(
+            DifferenceFormatter.Line it, @Nullable String entry) {}
 
     /** @param since when its first entry was written */
     public record Chapter(String path, String name, String since) {}
@@ -157,23 +158,20 @@ class ProofHtmlWriter {
     void history(AuditStream stream, ProofContents proofContents, Locale language, OutputStream page) {
         InLanguage.of(language, () -> {
             String name = escaped(names.ofStream(stream.name()));
-            write(
-                    page,
-                    """
+            write(page, """
                     <!DOCTYPE html>
                     <html lang="%s"><head><meta charset="utf-8"><meta name="viewport" content="width=device-width">
                     <title>%s</title><link rel="stylesheet" href="../style.css"></head>
                     <body><main><p><a href="../%s">%s</a></p><h1>%s</h1><ol class="entries">
-                    """
-                            .formatted(
-                                    language.getLanguage(),
-                                    name,
-                                    index(language),
-                                    messages.getMessage("proof.index.back", null, language),
-                                    name));
+                    """.formatted(
+                            language.getLanguage(),
+                            name,
+                            index(language),
+                            messages.getMessage("proof.index.back", null, language),
+                            name));
             List<HistoryEntry> some = new ArrayList<>();
-            transaction.executeWithoutResult(
-                    status -> entries.each(stream, proofContents.entries().last(stream), it -> {
+            transaction.executeWithoutResult(status ->
+                    entries.each(stream, proofContents.entries().last(stream), it -> {
                         if (proofContents.entries().has(stream, it.entry().seq())) {
                             some.add(it.entry());
                         }

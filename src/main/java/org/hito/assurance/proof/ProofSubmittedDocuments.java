@@ -62,7 +62,10 @@ class ProofSubmittedDocuments {
 
     /** @param address the document's URL on the server, or null if no module froze it */
     private record Found(
-            String path, DocumentHashEntryFinder.SubmittedDocument given, String sha256, @Nullable String address) {}
+            String path,
+            DocumentHashEntryFinder.SubmittedDocument given,
+            String sha256,
+            @Nullable String address) {}
 
     /** @param files the proof's evidence files, to which the pages link */
     List<ProofDocument> of(

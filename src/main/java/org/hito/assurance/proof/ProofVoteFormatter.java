@@ -64,7 +64,11 @@ class ProofVoteFormatter {
      * @param settled when it was settled, or null
      */
     public record Condition(
-            String text, String state, String due, @Nullable String settled, @Nullable Evidence evidence) {}
+            String text,
+            String state,
+            String due,
+            @Nullable String settled,
+            @Nullable Evidence evidence) {}
 
     /** @param files the files that the proof includes */
     public record Evidence(String text, String by, String at, List<File> files) {}
@@ -95,7 +99,11 @@ class ProofVoteFormatter {
      * @param ruled who ruled and how, or that there was no ruling
      * @param reasons the reasons for the ruling, or null
      */
-    public record Claim(String by, String grounds, String ruled, @Nullable String reasons) {}
+    public record Claim(
+            String by,
+            String grounds,
+            String ruled,
+            @Nullable String reasons) {}
 
     private final ItemTitles titles;
     private final ConditionList conditions;

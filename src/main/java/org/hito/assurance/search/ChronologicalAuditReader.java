@@ -26,7 +26,10 @@ class ChronologicalAuditReader {
      * @param stream null for all streams, without the auditors' own reads, exports and checks
      * @param until exclusive
      */
-    record Range(@Nullable String stream, @Nullable Instant from, @Nullable Instant until) {}
+    record Range(
+            @Nullable String stream,
+            @Nullable Instant from,
+            @Nullable Instant until) {}
 
     private final JdbcClient jdbc;
     private final History history;

@@ -69,7 +69,10 @@ public class OcelExport {
      * @param initiative the initiative whose history is exported, or null for all streams, which only auditors may read
      * @param to the last day, or null
      */
-    public record Query(@Nullable UUID initiative, @Nullable LocalDate from, @Nullable LocalDate to) {}
+    public record Query(
+            @Nullable UUID initiative,
+            @Nullable LocalDate from,
+            @Nullable LocalDate to) {}
 
     /** @param since the time of the object's first event */
     private record LogObject(String type, String id, Instant since) {}

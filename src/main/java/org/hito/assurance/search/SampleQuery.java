@@ -16,8 +16,12 @@ public record SampleQuery(
         @Nullable String of,
         @Nullable String seed,
         @Nullable Integer size,
-        @DateTimeFormat(iso = DateTimeFormat.ISO.DATE) @Nullable LocalDate from,
-        @DateTimeFormat(iso = DateTimeFormat.ISO.DATE) @Nullable LocalDate to) {
+
+        @DateTimeFormat(iso = DateTimeFormat.ISO.DATE) @Nullable
+        LocalDate from,
+
+        @DateTimeFormat(iso = DateTimeFormat.ISO.DATE) @Nullable
+        LocalDate to) {
 
     public static final String EXPENSES = "expenses";
     public static final String GATES = "gates";

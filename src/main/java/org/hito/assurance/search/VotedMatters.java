@@ -21,16 +21,14 @@ import org.springframework.stereotype.Component;
 class VotedMatters {
 
     /** The id is inlined, so that PostgreSQL can plan differently for a council and a project. */
-    private static final String MATTERS =
-            """
+    private static final String MATTERS = """
             SELECT CAST('%1$s' AS uuid) AS id
             UNION ALL SELECT id FROM council_item_view WHERE body = '%1$s' OR project = '%1$s'
             UNION ALL SELECT r.id FROM council_round_view r JOIN council_item_view i ON i.id = r.item WHERE i.body = '%1$s' OR i.project = '%1$s'
             """;
 
     /** The text index finds the matters once, instead of each round looking up its own. */
-    private static final String CALLED =
-            """
+    private static final String CALLED = """
             SELECT r.id FROM council_round_view r WHERE r.item = ANY (ARRAY(
               SELECT id FROM (SELECT * FROM council_item_view WHERE search_title LIKE ANY (CAST((SELECT :titles) AS text[])) OFFSET 0) i
               ORDER BY submitted_at DESC, id LIMIT :most))

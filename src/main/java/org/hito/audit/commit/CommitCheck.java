@@ -24,8 +24,7 @@ public final class CommitCheck {
      */
     private static final List<Integer> TRIED = List.of(1, 1_000);
 
-    private static final String COVERING =
-            """
+    private static final String COVERING = """
             SELECT c.first, c.last, c.public_key, c.signature, e.hash FROM audit_commit c JOIN audit_entry e ON e.stream = c.stream AND e.seq = c.last
             WHERE c.stream = ? AND c.first <= ? ORDER BY c.first DESC, c.last DESC LIMIT ?
             """;

@@ -110,9 +110,12 @@ public class FilesOnPages {
         Set<AuditStream> streams = texts(page.initiative, parameters)
                 .map(it -> AuditStream.initiative(UUID.fromString(it)))
                 .collect(Collectors.toSet());
-        return DisplayedRecords.listing(streams, PageFiles.KIND, () -> texts(page.files, parameters)
-                .flatMap(it -> FILE.matcher(it).results().map(MatchResult::group))
-                .collect(Collectors.toSet()));
+        return DisplayedRecords.listing(
+                streams,
+                PageFiles.KIND,
+                () -> texts(page.files, parameters)
+                        .flatMap(it -> FILE.matcher(it).results().map(MatchResult::group))
+                        .collect(Collectors.toSet()));
     }
 
     private Stream<String> texts(String query, Map<String, String> parameters) {

@@ -175,9 +175,12 @@ public final class LiveTable implements Aspect {
     /** A value that Java computes. An enum becomes its name. */
     public <R> LiveTable computed(
             String column, Type type, Lookup<R> lookup, Function<R, ? extends @Nullable Object> value) {
-        return add(new LiveColumn(column, type, description(column), null, row -> row.find(lookup)
-                .map(value)
-                .orElse(null)));
+        return add(new LiveColumn(
+                column,
+                type,
+                description(column),
+                null,
+                row -> row.find(lookup).map(value).orElse(null)));
     }
 
     LiveTable reference(String column, MessageSourceResolvable description, String id, String nameSql) {

@@ -102,17 +102,13 @@ public class LiveTables {
     }
 
     private List<StoredColumn> storedColumns(String table) {
-        return jdbc.sql(
-                        """
+        return jdbc.sql("""
                         SELECT a.attname AS name, t.typname AS type,
                           (SELECT r.relname FROM pg_constraint c JOIN pg_class r ON r.oid = c.confrelid
                            WHERE c.conrelid = a.attrelid AND c.conkey = ARRAY[a.attnum]
                              AND r.relname IN ('person', 'organisation')) AS target
                         FROM pg_attribute a JOIN pg_type t ON t.oid = a.atttypid
                         WHERE a.attrelid = CAST(? AS regclass) ORDER BY a.attnum
-                        """)
-                .param(table)
-                .query(Rows.of(StoredColumn.class))
-                .list();
+                        """).param(table).query(Rows.of(StoredColumn.class)).list();
     }
 }

@@ -32,18 +32,16 @@ public final class MergedOrganisationIds implements Reading {
 
     private Map<String, String> merged() {
         Map<String, String> survivors = new HashMap<>();
-        jdbc.sql(
-                        """
+        jdbc.sql("""
                         SELECT d ->> 'merged' AS merged, d ->> 'organisation' AS survivor
                         FROM audit_entry e JOIN audit_value v USING (stream, seq) CROSS JOIN LATERAL audit_readable(v.data) d
                         WHERE e.stream = 'system' AND e.event = 'actor.organisations-merged' ORDER BY e.seq
-                        """)
-                .query(row -> {
-                    String one = row.getString("merged");
-                    String survivor = row.getString("survivor");
-                    survivors.replaceAll((id, into) -> into.equals(one) ? survivor : into);
-                    survivors.put(one, survivor);
-                });
+                        """).query(row -> {
+            String one = row.getString("merged");
+            String survivor = row.getString("survivor");
+            survivors.replaceAll((id, into) -> into.equals(one) ? survivor : into);
+            survivors.put(one, survivor);
+        });
         return survivors;
     }
 }

@@ -13,8 +13,10 @@ import org.jspecify.annotations.Nullable;
  *     or null
  */
 public record PageFiles(
-        @Nullable String path, @Nullable String onPage, @Nullable String initiative, @Nullable String places)
-        implements Aspect {
+        @Nullable String path,
+        @Nullable String onPage,
+        @Nullable String initiative,
+        @Nullable String places) implements Aspect {
 
     /** What files are called in comparisons and differences. */
     public static final String KIND = "file";

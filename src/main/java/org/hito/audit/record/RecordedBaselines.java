@@ -20,8 +20,7 @@ public class RecordedBaselines {
 
     /** Their names. A backup from before an upgrade lacks the newer ones, and so does an earlier day that is being read. */
     public Set<String> names() {
-        return jdbc.sql(
-                        """
+        return jdbc.sql("""
                         SELECT jsonb_array_elements_text(d -> 'baselines')
                         FROM audit_entry e JOIN audit_value v USING (stream, seq) CROSS JOIN LATERAL audit_readable(v.data) d
                         WHERE e.stream = 'system' AND e.event = ? AND jsonb_typeof(d -> 'baselines') = 'array'

@@ -41,8 +41,7 @@ public class SearchIndexCheck implements RecordDeclaration {
     private static final long NEIGHBOURS = 1_000;
 
     /** A row that was verified and has not been written since is skipped. */
-    private static final String WRONG =
-            """
+    private static final String WRONG = """
             SELECT e.stream, e.seq, w.seq IS NULL AS missing, true AS told
             FROM audit_word_until u JOIN audit_entry e ON e.stream = u.stream AND e.seq <= u.seq
             LEFT JOIN audit_value v ON v.stream = e.stream AND v.seq = e.seq
@@ -172,11 +171,9 @@ public class SearchIndexCheck implements RecordDeclaration {
                             places.stream().map(EntryRef::stream).toArray(String[]::new),
                             places.stream().map(EntryRef::seq).toArray(Long[]::new))
                     .query(row -> {});
-            jdbc.sql(
-                            """
+            jdbc.sql("""
                             UPDATE audit_word_until u SET seq = s.seq FROM audit_stream s WHERE s.name = u.stream AND u.seq > s.seq
-                            """)
-                    .update();
+                            """).update();
         }
         return places;
     }
@@ -196,8 +193,7 @@ public class SearchIndexCheck implements RecordDeclaration {
     /** The resolved alarms about entries that were hidden from the search. */
     public List<AuditLogAlarm> resolvedAlarms() {
         return jdbc
-                .sql(
-                        """
+                .sql("""
                         SELECT e.at, v.data FROM audit_entry e JOIN audit_value v USING (stream, seq)
                         WHERE e.stream = ? AND e.event = ? ORDER BY e.seq DESC
                         """)

@@ -9,8 +9,7 @@ import org.springframework.stereotype.Component;
 public class AuditSearchIndex {
 
     /** Inserts in time order, so that a search going back in time finds neighbouring entries on the same table page. */
-    private static final String NEW =
-            """
+    private static final String NEW = """
             WITH asked AS MATERIALIZED (
               SELECT s.name AS stream, coalesce(u.seq, 0) AS after, s.seq AS until
               FROM audit_stream s LEFT JOIN audit_word_until u ON u.stream = s.name WHERE s.seq > coalesce(u.seq, 0) ORDER BY s.name),

@@ -34,12 +34,10 @@ public final class AuditSearchQueryBuilder {
             + FIRST + NEWEST + ") w WHERE true%s" + FIRST + "%d";
 
     /** Also returns the number of rows collected, which is complete unless it equals the limit. */
-    private static final String AMONG_RARE =
-            """
+    private static final String AMONG_RARE = """
             WITH found AS MATERIALIZED (SELECT w.stream, w.seq, w.at FROM audit_word w WHERE true%s%s)
             SELECT w.stream, w.seq, count(*) OVER () AS found FROM (SELECT * FROM found LIMIT %d) w
-            """
-                    + FIRST + "%d";
+            """ + FIRST + "%d";
 
     private static final String AMONG_ALL = "SELECT w.stream, w.seq FROM audit_word w WHERE true%s%s" + FIRST + "%d";
 
@@ -57,8 +55,7 @@ public final class AuditSearchQueryBuilder {
             WITH RECURSIVE told (event) AS (SELECT min(event) FROM audit_word
               UNION ALL SELECT (SELECT min(event) FROM audit_word WHERE event > told.event) FROM told WHERE told.event IS NOT NULL)
             SELECT w.stream, w.seq FROM told CROSS JOIN LATERAL (SELECT w.stream, w.seq, w.at FROM audit_word w WHERE w.event = told.event%1$s
-            """
-                    + FIRST + "%3$d) w WHERE audit_about(told.event, NULL, '', '') && %2$s" + FIRST + "%3$d";
+            """ + FIRST + "%3$d) w WHERE audit_about(told.event, NULL, '', '') && %2$s" + FIRST + "%3$d";
 
     /** The location of an entry. */
     public record Found(String stream, long seq) {}

@@ -47,8 +47,9 @@ public record Brief(
     }
 
     public boolean namesSteps() {
-        return followUp.stream().flatMap(it -> it.lines().stream()).anyMatch(it -> !it.steps()
-                .isEmpty());
+        return followUp.stream()
+                .flatMap(it -> it.lines().stream())
+                .anyMatch(it -> !it.steps().isEmpty());
     }
 
     public boolean resubmitted() {

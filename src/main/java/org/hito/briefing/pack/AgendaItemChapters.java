@@ -106,8 +106,9 @@ class AgendaItemChapters {
     private List<String> asked(Item item, Optional<Round> round) {
         boolean milestone = item.kind() == ItemKind.MILESTONE;
         if (milestone
-                && !round.map(access::sees).orElseGet(() -> IfPermitted.read(() -> access.item(item.id()))
-                        .isPresent())) {
+                && !round.map(access::sees)
+                        .orElseGet(() ->
+                                IfPermitted.read(() -> access.item(item.id())).isPresent())) {
             return List.of();
         }
         List<String> lines =

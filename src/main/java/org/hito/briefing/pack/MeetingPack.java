@@ -35,7 +35,11 @@ public class MeetingPack {
      * @param point null for the annex of an advisory council
      * @param offset the number of pages between the agenda and this entry; null if it has no pages
      */
-    public record Entry(@Nullable AgendaPoint point, String title, String note, @Nullable Integer offset) {}
+    public record Entry(
+            @Nullable AgendaPoint point,
+            String title,
+            String note,
+            @Nullable Integer offset) {}
 
     public record Cover(Session meeting, String body, List<Entry> entries, int firstPage) {}
 

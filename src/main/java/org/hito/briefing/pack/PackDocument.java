@@ -6,7 +6,11 @@ import org.jspecify.annotations.Nullable;
  * A document of an agenda item in a meeting pack (the PDF for a council session). Either it is included as {@code part}, or
  * {@code omission} says why it is only linked.
  */
-record PackDocument(String name, String path, @Nullable PdfPart part, @Nullable Omission omission) {
+record PackDocument(
+        String name,
+        String path,
+        @Nullable PdfPart part,
+        @Nullable Omission omission) {
 
     public enum Omission {
         NOT_PDF,

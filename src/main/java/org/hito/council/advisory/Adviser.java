@@ -11,7 +11,12 @@ import org.jspecify.annotations.Nullable;
  * @param given null until the adviser has answered
  */
 public record Adviser(
-        UUID seat, int ordinal, UUID person, String institution, @Nullable FirmPost post, @Nullable Answer given) {
+        UUID seat,
+        int ordinal,
+        UUID person,
+        String institution,
+        @Nullable FirmPost post,
+        @Nullable Answer given) {
 
     /** A personal opinion with its reason. */
     public record Answer(Opinion opinion, String grounds, Instant at) {}

@@ -81,8 +81,7 @@ class OpinionRecords implements RecordDeclaration {
                                 List.of(REQUEST, "seat"),
                                 List.of(OPINION, GROUNDS, "institution", "post", "givenAt", AUTHOR),
                                 Match.LAST,
-                                of(
-                                        """
+                                of("""
                                         SELECT o.request, o.seat, r.initiative, o.opinion, o.grounds, o.institution, o.post, o.given_at AS "givenAt",
                                           o.person AS actor
                                         FROM council_opinion o JOIN council_opinion_request r ON r.id = o.request
@@ -95,8 +94,7 @@ class OpinionRecords implements RecordDeclaration {
                         List.of(REQUEST),
                         List.of("body", "project", "title", "text", "advisers"),
                         Match.LAST,
-                        of(
-                                """
+                        of("""
                                 SELECT id AS request, initiative, body, project, title, text, (SELECT coalesce(jsonb_agg(o.person ORDER BY o.person), '[]')
                                   FROM council_opinion o WHERE o.request = r.id) AS "advisers:json" FROM council_opinion_request r
                                 """),
@@ -107,13 +105,9 @@ class OpinionRecords implements RecordDeclaration {
                                 List.of(REQUEST),
                                 List.of(ASKED_AT, PAPERS, EVIDENCE),
                                 Match.COPY,
-                                rows.of(
-                                        PAGE,
-                                        REQUEST,
-                                        """
+                                rows.of(PAGE, REQUEST, """
                                         SELECT id AS request, initiative, asked_at AS "askedAt", papers AS "papers:json" FROM council_opinion_request
-                                        """,
-                                        OpinionRecords::given))
+                                        """, OpinionRecords::given))
                         .since(ASKED_AT, PAPERS),
                 new Comparison(
                                 CONSULTATION,
@@ -121,8 +115,7 @@ class OpinionRecords implements RecordDeclaration {
                                 List.of(REQUEST),
                                 List.of(INSTITUTIONS, POSTS),
                                 Match.COPY,
-                                of(
-                                        """
+                                of("""
                                         SELECT id AS request, initiative, (SELECT coalesce(jsonb_agg(o.institution ORDER BY o.person::text COLLATE "C"), '[]')
                                           FROM council_opinion o WHERE o.request = r.id) AS "institutions:json",
                                           (SELECT coalesce(jsonb_agg(coalesce(o.post, '') ORDER BY o.person::text COLLATE "C"), '[]')
@@ -147,8 +140,7 @@ class OpinionRecords implements RecordDeclaration {
                                 List.of(REQUEST),
                                 List.of("consultationEnd", GROUNDS, "closedAt"),
                                 Match.LAST,
-                                of(
-                                        """
+                                of("""
                                         SELECT id AS request, initiative, ended_by AS "consultationEnd", grounds, closed_at AS "closedAt"
                                         FROM council_opinion_request WHERE closed_at IS NOT NULL
                                         """))
@@ -159,8 +151,7 @@ class OpinionRecords implements RecordDeclaration {
                         List.of(REQUEST),
                         List.of(AUTHOR),
                         Match.COPY,
-                        of(
-                                """
+                        of("""
                                 SELECT id AS request, initiative, closed_by AS actor FROM council_opinion_request
                                 WHERE closed_by IS NOT NULL OR ended_by = 'DIRECTOR'
                                 """)));
@@ -207,10 +198,7 @@ class OpinionRecords implements RecordDeclaration {
                     AND (it.project IS NULL OR EXISTS (SELECT 1 FROM council_round r JOIN council_item i ON i.id = r.item
                                                        WHERE i.project = it.project AND i.body = ANY (:bodies)))
                   ELSE n.advisory_body = ANY (:bodies) END FROM initiative n WHERE n.id = it.initiative))
-                """
-                .formatted(
-                        scope.worksIn("it.initiative"),
-                        ItemVisibilitySql.recusedFromLatest("n.id"),
-                        ItemVisibilitySql.RECUSED);
+                """.formatted(
+                scope.worksIn("it.initiative"), ItemVisibilitySql.recusedFromLatest("n.id"), ItemVisibilitySql.RECUSED);
     }
 }

@@ -31,7 +31,11 @@ public record OpinionRequest(
         List<Adviser> advisers) {
 
     /** @param by the director who closed it early, else null */
-    public record End(Instant at, ConsultationEnd how, @Nullable UUID by, @Nullable String grounds) {}
+    public record End(
+            Instant at,
+            ConsultationEnd how,
+            @Nullable UUID by,
+            @Nullable String grounds) {}
 
     OpinionRequest with(List<Adviser> others) {
         return new OpinionRequest(

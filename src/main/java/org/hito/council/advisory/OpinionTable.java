@@ -26,8 +26,7 @@ class OpinionTable {
 
     private static final Rows<OpinionRequest> ROW = Rows.of(OpinionRequest.class);
 
-    private static final String REQUESTS =
-            """
+    private static final String REQUESTS = """
             SELECT q.*, q.closed_at AS end_at, q.ended_by AS end_how, q.closed_by AS end_by, q.grounds AS end_grounds, (
               SELECT coalesce(json_agg(json_build_object('seat', o.seat, 'ordinal', o.ordinal, 'person', o.person,
                   'institution', o.institution, 'post', o.post, 'given', CASE WHEN o.given_at IS NOT NULL THEN
@@ -40,13 +39,11 @@ class OpinionTable {
      * The current user can see the initiative or was consulted. The per-row check is skipped for a user who sees no
      * initiative and was never consulted.
      */
-    private static final String KNOWN =
-            """
+    private static final String KNOWN = """
             (%s OR EXISTS (SELECT 1 FROM council_opinion WHERE person = :person))
             AND ((SELECT %s FROM initiative_view i WHERE i.id = q.initiative)
               OR EXISTS (SELECT 1 FROM council_opinion o WHERE o.request = q.id AND o.person = :person))
-            """
-                    .formatted(InitiativeAccess.SEES_ANY, InitiativeAccess.SEEN);
+            """.formatted(InitiativeAccess.SEES_ANY, InitiativeAccess.SEEN);
 
     private final JdbcClient jdbc;
     private final InitiativeAccess access;
@@ -61,8 +58,7 @@ class OpinionTable {
     }
 
     void add(OpinionRequest request) {
-        jdbc.sql(
-                        """
+        jdbc.sql("""
                         INSERT INTO council_opinion_request (id, body, initiative, phase, project, title, text, papers, asked_at, deadline)
                         VALUES (:id, :body, :initiative, :phase, :project, :title, :text, :papers, :askedAt, :deadline)
                         """)
@@ -79,8 +75,7 @@ class OpinionTable {
                 .update();
         for (Adviser adviser : request.advisers()) {
             FirmPost post = adviser.post();
-            jdbc.sql(
-                            """
+            jdbc.sql("""
                             INSERT INTO council_opinion (request, seat, ordinal, person, institution, post)
                             VALUES (:request, :seat, :ordinal, :person, :institution, :post)
                             """)
@@ -168,8 +163,7 @@ class OpinionTable {
     }
 
     void end(UUID request, OpinionRequest.End end) {
-        jdbc.sql(
-                        """
+        jdbc.sql("""
                         UPDATE council_opinion_request SET closed_at = :at, ended_by = :how, closed_by = :by, grounds = :grounds
                         WHERE id = :id
                         """)

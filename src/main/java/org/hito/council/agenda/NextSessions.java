@@ -35,8 +35,7 @@ public class NextSessions {
     /** By body. A body with no convened session is omitted. */
     public Map<UUID, Next> of(Collection<UUID> bodies) {
         return jdbc
-                .sql(
-                        """
+                .sql("""
                         SELECT DISTINCT ON (s.body) s.id, s.body, s.planned, s.status,
                           ARRAY(SELECT p.item FROM council_session_point p
                             WHERE p.session = s.id AND p.status IN ('WAITING', 'OPEN') ORDER BY p.number) AS items

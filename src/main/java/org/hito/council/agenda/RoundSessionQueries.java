@@ -40,50 +40,41 @@ class RoundSessionQueries implements SessionLookup {
 
     @Override
     public boolean isOnAgenda(UUID item) {
-        return isAny(
-                """
+        return isAny("""
                 SELECT only_in_session OR EXISTS (SELECT 1 FROM council_session_point WHERE item = i.id AND status = 'WAITING')
                 FROM council_item i WHERE id = ?
-                """,
-                item);
+                """, item);
     }
 
     @Override
     public boolean isPresent(UUID round, UUID seat, UUID person) {
-        return isAny(
-                """
+        return isAny("""
                 SELECT count(*) > 0 FROM council_session_point p JOIN council_session_seat s ON s.session = p.session
                 WHERE p.round = ? AND s.seat = ? AND s.person = ? AND s.arrived IS NOT NULL AND s.gone IS NULL
-                """,
-                round,
-                seat,
-                person);
+                """, round, seat, person);
     }
 
     @Override
     public Optional<UUID> of(UUID round, UUID item) {
-        return jdbc.sql(
-                        """
+        return jdbc.sql("""
                         SELECT session FROM council_session_point
                         WHERE round = ? OR (item = ? AND status IN ('WAITING', 'OPEN')) LIMIT 1
-                        """)
-                .params(round, item)
-                .query(UUID.class)
-                .optional();
+                        """).params(round, item).query(UUID.class).optional();
     }
 
     @Override
     public Optional<SessionPresence> presence(UUID round) {
-        List<SeatInRoom> seats = RequestCache.read(new RoomOf(round), () -> jdbc.sql(
-                        """
+        List<SeatInRoom> seats = RequestCache.read(
+                new RoomOf(round),
+                () -> jdbc.sql("""
                         SELECT m.officers, s.seat, CASE WHEN s.gone IS NULL THEN s.person END AS person
                         FROM council_session_point p JOIN council_session m ON m.id = p.session
                         JOIN council_session_seat s ON s.session = m.id
                         WHERE p.round = ? AND m.officers <> '[]'
                         """)
-                .param(round)
-                .query(Rows.of(SeatInRoom.class))
-                .list());
+                        .param(round)
+                        .query(Rows.of(SeatInRoom.class))
+                        .list());
         Map<UUID, UUID> sitting = seats.stream()
                 .filter(it -> it.person() != null)
                 .collect(Collectors.toMap(SeatInRoom::seat, it -> Objects.requireNonNull(it.person())));
@@ -95,16 +86,15 @@ class RoundSessionQueries implements SessionLookup {
 
     private record RoomOf(UUID round) {}
 
-    private record SeatInRoom(List<OfficerTerm> officers, UUID seat, @Nullable UUID person) {}
+    private record SeatInRoom(
+            List<OfficerTerm> officers, UUID seat, @Nullable UUID person) {}
 
     @Override
     public boolean hasHands(UUID round) {
-        return isAny(
-                """
+        return isAny("""
                 SELECT count(*) > 0 FROM council_session_point p
                 JOIN council_session_hand h ON h.session = p.session AND h.number = p.number WHERE p.round = ?
-                """,
-                round);
+                """, round);
     }
 
     @Override

@@ -21,15 +21,13 @@ public class SessionSchedule {
 
     private static final int LIMIT = 10;
 
-    private static final String SESSIONS =
-            """
+    private static final String SESSIONS = """
             SELECT s.id, s.body, b.name AS council, s.planned, s.place, s.status, coalesce(%1$s, false) AS readable
             FROM council_session s JOIN council_body b ON b.id = s.body
             WHERE s.status <> 'CANCELLED' AND (%1$s OR EXISTS (
               SELECT 1 FROM initiative_view i JOIN %2$s t ON t.initiative = i.id AND t.person = :person
               WHERE i.body = s.body AND i.status <> 'CLOSED' OFFSET 0))
-            """
-                    .formatted(SessionList.SEEN, Team.TODAY);
+            """.formatted(SessionList.SEEN, Team.TODAY);
 
     /** @param readable whether the current user may open the session's page */
     public record Entry(

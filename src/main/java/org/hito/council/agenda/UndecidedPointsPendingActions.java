@@ -21,8 +21,7 @@ import org.springframework.stereotype.Component;
 @Component
 class UndecidedPointsPendingActions implements PendingActions {
 
-    private static final String LEFT =
-            """
+    private static final String LEFT = """
             SELECT s.body, count(DISTINCT i.id) AS points FROM council_session s
             JOIN council_session_point p ON p.session = s.id AND p.status IN ('LEFT_OUT', 'NO_QUORUM', 'DECIDED')
             JOIN LATERAL (SELECT id, initiative, hearing FROM council_item WHERE id = p.item AND p.status <> 'DECIDED'

@@ -25,8 +25,7 @@ import org.springframework.stereotype.Component;
 class VotesWithoutQuorum implements PendingActions {
 
     /** The limit is Hito's own choice: more rounds than a council has open at a time. */
-    private static final String OPEN =
-            """
+    private static final String OPEN = """
             SELECT r.id FROM council_round r JOIN council_item i ON i.id = r.item
             WHERE r.status = 'OPEN' AND NOT r.in_session AND i.body = ANY (?) ORDER BY r.deadline, r.id LIMIT 20
             """;

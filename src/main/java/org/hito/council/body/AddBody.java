@@ -71,8 +71,12 @@ public class AddBody implements InputCommand<None, AddBody.NewBody, Body> {
      *     the community
      */
     public record NewBody(
-            @Schema(requiredMode = RequiredMode.REQUIRED) @Nullable BodyKind kind,
-            @Schema(requiredMode = RequiredMode.REQUIRED) @Nullable String name,
+            @Schema(requiredMode = RequiredMode.REQUIRED) @Nullable
+            BodyKind kind,
+
+            @Schema(requiredMode = RequiredMode.REQUIRED) @Nullable
+            String name,
+
             @Nullable CouncilRule settings,
             @Nullable UUID initiative) {}
 

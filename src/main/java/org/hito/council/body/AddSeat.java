@@ -55,9 +55,14 @@ public class AddSeat implements InputCommand<Body, AddSeat.NewSeat, Body> {
     }
 
     public record NewSeat(
-            @Schema(requiredMode = RequiredMode.REQUIRED) @Nullable Position position,
-            @Schema(requiredMode = RequiredMode.REQUIRED) @Nullable String institution,
-            @Schema(requiredMode = RequiredMode.REQUIRED) @Nullable Sector sector) {}
+            @Schema(requiredMode = RequiredMode.REQUIRED) @Nullable
+            Position position,
+
+            @Schema(requiredMode = RequiredMode.REQUIRED) @Nullable
+            String institution,
+
+            @Schema(requiredMode = RequiredMode.REQUIRED) @Nullable
+            Sector sector) {}
 
     @Override
     public Permission permission(Body body) {

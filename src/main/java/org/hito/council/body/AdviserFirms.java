@@ -55,9 +55,12 @@ public class AdviserFirms {
         }
         KnownFirms known = firms.known(initiative);
         return new SeatWarnings(
-                ids(seats, seat -> seat.firmAmong(known).isEmpty()), ids(seats, seat -> seat.firmAmong(known)
-                        .filter(firm -> seated(known, firm, seats) > 1)
-                        .isPresent()));
+                ids(seats, seat -> seat.firmAmong(known).isEmpty()),
+                ids(
+                        seats,
+                        seat -> seat.firmAmong(known)
+                                .filter(firm -> seated(known, firm, seats) > 1)
+                                .isPresent()));
     }
 
     /** Returns the firm for a new seat. Throws if it is not in the cluster or already has a seat. */

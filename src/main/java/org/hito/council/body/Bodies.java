@@ -105,8 +105,9 @@ public class Bodies implements SeatsOfPerson {
 
     @Override
     public List<HeldSeat> seatsAsOf(UUID person) {
-        return RequestCache.read(new SeatsOf(person), () -> table.heldBy(Set.of(person), calendar.today())
-                .getOrDefault(person, List.of()));
+        return RequestCache.read(
+                new SeatsOf(person),
+                () -> table.heldBy(Set.of(person), calendar.today()).getOrDefault(person, List.of()));
     }
 
     @Override

@@ -10,7 +10,6 @@ public final class BodyNameSql {
         return """
                coalesce((SELECT former.name
                  FROM json_to_recordset(b.former_names::json) AS former (name text, until timestamptz)
-                 WHERE former.until >= %s ORDER BY former.until LIMIT 1), b.name)"""
-                .formatted(column);
+                 WHERE former.until >= %s ORDER BY former.until LIMIT 1), b.name)""".formatted(column);
     }
 }

@@ -24,8 +24,7 @@ public class BodyTable {
 
     private static final Rows<Seat> SEAT = Rows.of(Seat.class);
 
-    private static final String SEATS =
-            """
+    private static final String SEATS = """
             SELECT s.id, s.body, s.ordinal,
               CASE WHEN c.seat IS NULL THEN s.position WHEN c.seat = s.id THEN 'CHAIR' ELSE 'MEMBER' END AS position, s.institution, s.sector, s.firm, t.holder, t.since, t.until, t.term_ends, t.post,
               u.person AS substitute_person, u.since AS substitute_since, u.until AS substitute_until
@@ -37,18 +36,14 @@ public class BodyTable {
             """;
 
     /** A query for who may vote for each seat on {@code :day}. Its columns are id, position, holder and substitute. */
-    public static final String VOTERS =
-            """
+    public static final String VOTERS = """
             SELECT id, position, CASE WHEN NOT EXISTS (%2$s held.holder) THEN holder END AS holder,
                    CASE WHEN NOT EXISTS (%2$s held.substitute_person) THEN substitute_person END AS substitute
             FROM (%1$s) held
-            """
-                    .formatted(
-                            SEATS,
-                            "SELECT 1 FROM person_role_view p WHERE p.role IN ('ADMINISTRATOR', 'AUDITOR') AND p.person =");
+            """.formatted(
+            SEATS, "SELECT 1 FROM person_role_view p WHERE p.role IN ('ADMINISTRATOR', 'AUDITOR') AND p.person =");
 
-    private static final String BODIES =
-            """
+    private static final String BODIES = """
             SELECT b.id, b.kind, b.name, b.initiative, b.demo, b.created_at, coalesce(b.former_names, '[]') AS former_names, b.retired_on,
               v.rule, v.version AS rule_version
             FROM council_body b CROSS JOIN LATERAL (
@@ -140,14 +135,10 @@ public class BodyTable {
      */
     Map<UUID, List<HeldSeat>> heldBy(Collection<UUID> people, LocalDate day) {
         return jdbc
-                .sql(
-                        "WITH seats AS (" + SEATS
-                                + """
+                .sql("WITH seats AS (" + SEATS + """
                         WHERE s.id = ANY (ARRAY(SELECT seat FROM council_tenure WHERE holder = ANY (:people)
                           UNION SELECT seat FROM council_substitute WHERE person = ANY (:people)))), bodies AS (
-                        """
-                                + BODIES
-                                + """
+                        """ + BODIES + """
                         )
                         SELECT p.person, s.id AS seat, s.body, b.name AS body_name, b.kind,
                           CASE WHEN s.holder = p.person THEN s.position ELSE 'SUBSTITUTE' END AS position
@@ -232,13 +223,10 @@ public class BodyTable {
 
     /** Makes the seat the body's chair from that day on. A later election for the same day replaces an earlier one. */
     void chair(UUID body, UUID seat, LocalDate since, UUID round) {
-        jdbc.sql(
-                        """
+        jdbc.sql("""
                         INSERT INTO council_chair (body, since, seat, round) VALUES (?, ?, ?, ?)
                         ON CONFLICT (body, since) DO UPDATE SET seat = EXCLUDED.seat, round = EXCLUDED.round, until = NULL
-                        """)
-                .params(body, since, seat, round)
-                .update();
+                        """).params(body, since, seat, round).update();
     }
 
     /** Ends the terms as chair to which the seat's holder was elected. Returns their first days. */
@@ -271,8 +259,7 @@ public class BodyTable {
     }
 
     void give(UUID seat, UUID holder, LocalDate since, @Nullable FirmPost post, @Nullable LocalDate termEnds) {
-        jdbc.sql(
-                        """
+        jdbc.sql("""
                         INSERT INTO council_tenure (seat, holder, since, post, term_ends) VALUES (?, ?, ?, ?, ?)
                         ON CONFLICT (seat, since) DO UPDATE SET holder = EXCLUDED.holder, until = NULL, post = EXCLUDED.post,
                           term_ends = EXCLUDED.term_ends
@@ -302,14 +289,10 @@ public class BodyTable {
                 jdbc.sql("DELETE FROM council_tenure WHERE seat = :seat AND since > :last RETURNING holder, since"),
                 seat,
                 lastDay));
-        ended.addAll(ended(
-                jdbc.sql(
-                        """
+        ended.addAll(ended(jdbc.sql("""
                         UPDATE council_tenure SET until = :last WHERE seat = :seat AND (until IS NULL OR until > :last)
                         RETURNING holder, since
-                        """),
-                seat,
-                lastDay));
+                        """), seat, lastDay));
         return ended;
     }
 
@@ -323,8 +306,7 @@ public class BodyTable {
     }
 
     void substitute(UUID seat, Seat.Substitute substitute) {
-        jdbc.sql(
-                        """
+        jdbc.sql("""
                         INSERT INTO council_substitute (seat, person, since, until) VALUES (?, ?, ?, ?)
                         ON CONFLICT (seat, since) DO UPDATE SET person = EXCLUDED.person, until = EXCLUDED.until
                         """)
@@ -337,21 +319,13 @@ public class BodyTable {
 
     /** Ends all substitutions on that day. One that would end before it began is deleted. */
     List<Tenure> endSubstitute(UUID seat, LocalDate lastDay) {
-        List<Tenure> ended = new ArrayList<>(ended(
-                jdbc.sql(
-                        """
+        List<Tenure> ended = new ArrayList<>(ended(jdbc.sql("""
                         DELETE FROM council_substitute WHERE seat = :seat AND since > :last RETURNING person AS holder, since
-                        """),
-                seat,
-                lastDay));
-        ended.addAll(ended(
-                jdbc.sql(
-                        """
+                        """), seat, lastDay));
+        ended.addAll(ended(jdbc.sql("""
                         UPDATE council_substitute SET until = :last WHERE seat = :seat AND (until IS NULL OR until > :last)
                         RETURNING person AS holder, since
-                        """),
-                seat,
-                lastDay));
+                        """), seat, lastDay));
         return ended;
     }
 }

@@ -69,7 +69,10 @@ public class ChangeRule implements InputCommand<Body, ChangeRule.NewRule, RuleVe
 
     /** @param from the first day on which new rounds use the rule; today if omitted */
     public record NewRule(
-            @Schema(requiredMode = RequiredMode.REQUIRED) @Nullable CouncilRule settings, @Nullable LocalDate from) {}
+            @Schema(requiredMode = RequiredMode.REQUIRED) @Nullable
+            CouncilRule settings,
+
+            @Nullable LocalDate from) {}
 
     @Override
     public Permission permission(Body body) {

@@ -57,8 +57,10 @@ class CouncilSetupSteps {
     }
 
     private static Optional<Body> promoters(Bodies bodies) {
-        return bodies.communityCouncil().map(bodies::get).or(() -> bodies.all().stream()
-                .filter(it -> it.kind() == BodyKind.PROMOTER_COUNCIL && !it.retired())
-                .findFirst());
+        return bodies.communityCouncil()
+                .map(bodies::get)
+                .or(() -> bodies.all().stream()
+                        .filter(it -> it.kind() == BodyKind.PROMOTER_COUNCIL && !it.retired())
+                        .findFirst());
     }
 }

@@ -21,14 +21,10 @@ public class EndingTerms {
 
     /** Those of current holders that end between two days, both included. */
     public List<Term> between(LocalDate first, LocalDate last) {
-        return jdbc.sql(
-                        """
+        return jdbc.sql("""
                         SELECT t.seat, s.body, b.name AS body_name, s.institution, t.term_ends AS ends
                         FROM council_tenure t JOIN council_seat s ON s.id = t.seat JOIN council_body b ON b.id = s.body
                         WHERE t.until IS NULL AND s.retired_on IS NULL AND b.retired_on IS NULL AND t.term_ends BETWEEN ? AND ?
-                        """)
-                .params(first, last)
-                .query(Rows.of(Term.class))
-                .list();
+                        """).params(first, last).query(Rows.of(Term.class)).list();
     }
 }

@@ -77,10 +77,16 @@ public class GiveSeat
      * @param termEnds the end of the term, which only reminds: the holder stays until replaced. For the current holder, it changes only that date
      */
     public record Holder(
-            @Schema(requiredMode = RequiredMode.REQUIRED) @Nullable String person,
-            @DateTimeFormat(iso = DateTimeFormat.ISO.DATE) @Nullable LocalDate since,
+            @Schema(requiredMode = RequiredMode.REQUIRED) @Nullable
+            String person,
+
+            @DateTimeFormat(iso = DateTimeFormat.ISO.DATE) @Nullable
+            LocalDate since,
+
             @Nullable FirmPost post,
-            @DateTimeFormat(iso = DateTimeFormat.ISO.DATE) @Nullable LocalDate termEnds) {}
+
+            @DateTimeFormat(iso = DateTimeFormat.ISO.DATE) @Nullable
+            LocalDate termEnds) {}
 
     @Override
     public Permission permission(SeatContext context) {

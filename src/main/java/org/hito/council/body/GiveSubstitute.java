@@ -69,9 +69,14 @@ public class GiveSubstitute
 
     /** @param until last day, open if left out */
     public record Substitute(
-            @Schema(requiredMode = RequiredMode.REQUIRED) @Nullable String person,
-            @DateTimeFormat(iso = DateTimeFormat.ISO.DATE) @Nullable LocalDate since,
-            @DateTimeFormat(iso = DateTimeFormat.ISO.DATE) @Nullable LocalDate until) {}
+            @Schema(requiredMode = RequiredMode.REQUIRED) @Nullable
+            String person,
+
+            @DateTimeFormat(iso = DateTimeFormat.ISO.DATE) @Nullable
+            LocalDate since,
+
+            @DateTimeFormat(iso = DateTimeFormat.ISO.DATE) @Nullable
+            LocalDate until) {}
 
     @Override
     public Permission permission(SeatContext context) {

@@ -58,8 +58,10 @@ public class HoldersOfRoles implements AudienceMembers {
                 .collect(toSet());
         List<Team.Member> members = places.isEmpty() ? List.of() : team.of(places);
         List<Seat> seats = places.isEmpty() ? List.of() : bodies.seats(places);
-        return parsed.entrySet().stream().collect(toMap(Map.Entry::getKey, it -> holders(it.getValue(), members, seats)
-                .collect(toSet())));
+        return parsed.entrySet().stream()
+                .collect(toMap(
+                        Map.Entry::getKey,
+                        it -> holders(it.getValue(), members, seats).collect(toSet())));
     }
 
     private Stream<UUID> holders(Key key, List<Team.Member> members, List<Seat> seats) {

@@ -38,8 +38,11 @@ public class MoveInitiative
 
     /** @param council the id of an active promoter council of the community, or of this initiative */
     public record CouncilMove(
-            @Schema(requiredMode = RequiredMode.REQUIRED) @Nullable String council,
-            @Schema(requiredMode = RequiredMode.REQUIRED) @Nullable String grounds) {}
+            @Schema(requiredMode = RequiredMode.REQUIRED) @Nullable
+            String council,
+
+            @Schema(requiredMode = RequiredMode.REQUIRED) @Nullable
+            String grounds) {}
 
     private final BodyAdminPermission bodyAdminPermission;
     private final InitiativeAccess access;

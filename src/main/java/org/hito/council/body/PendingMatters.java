@@ -10,8 +10,7 @@ import org.springframework.stereotype.Component;
 @Component
 class PendingMatters {
 
-    private static final String ITEMS =
-            """
+    private static final String ITEMS = """
             SELECT i.title FROM council_item i
             LEFT JOIN LATERAL (SELECT status, outcome FROM council_round WHERE item = i.id ORDER BY number DESC LIMIT 1) r ON true
             WHERE i.hearing IS NULL AND i.body = :body AND
@@ -21,8 +20,7 @@ class PendingMatters {
     private static final String UNDECIDED = "(r.status IS NULL OR r.status IN ('OPEN', 'HELD'))";
 
     /** Was returned or has lapsed, and its process will submit it again. */
-    private static final String TO_COME_BACK =
-            """
+    private static final String TO_COME_BACK = """
             (r.outcome = 'RETURNED' OR r.status = 'LAPSED') AND i.kind IN ('MILESTONE', 'YEAR', 'PROJECT')
             AND (i.project IS NULL OR NOT (%s))
             AND NOT EXISTS (SELECT 1 FROM council_item later WHERE later.initiative = i.initiative AND later.kind = i.kind
@@ -64,12 +62,10 @@ class PendingMatters {
 
     /** A session is convened or open, or minutes are not signed. */
     boolean hasUnfinishedSessions(UUID body) {
-        return exists(
-                """
+        return exists("""
                         SELECT status FROM council_session WHERE body = :body AND status IN ('CONVENED', 'OPEN')
                         UNION ALL SELECT status FROM council_minutes WHERE body = :body AND status <> 'SIGNED'
-                        """,
-                body);
+                        """, body);
     }
 
     private boolean exists(String sql, UUID body) {

@@ -31,7 +31,9 @@ import tools.jackson.databind.json.JsonMapper;
         errors = CommandRoute.Errors.ALL)
 class RenameBody implements InputCommand<Body, RenameBody.BodyName, Body>, InlineEdit<Body> {
 
-    public record BodyName(@Schema(requiredMode = RequiredMode.REQUIRED) @Nullable String name) {}
+    public record BodyName(
+            @Schema(requiredMode = RequiredMode.REQUIRED) @Nullable
+            String name) {}
 
     private final BodyAdminPermission bodyAdminPermission;
     private final BodyTable table;

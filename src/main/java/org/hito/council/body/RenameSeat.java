@@ -31,7 +31,10 @@ class RenameSeat implements InputCommand<SeatContext, RenameSeat.SeatName, Body>
 
     /** @param sector unchanged if omitted */
     public record SeatName(
-            @Schema(requiredMode = RequiredMode.REQUIRED) @Nullable String institution, @Nullable Sector sector) {}
+            @Schema(requiredMode = RequiredMode.REQUIRED) @Nullable
+            String institution,
+
+            @Nullable Sector sector) {}
 
     private final BodyAdminPermission bodyAdminPermission;
     private final BodyTable table;

@@ -13,4 +13,9 @@ import org.jspecify.annotations.Nullable;
  * @param madeBy null for the rule that a body had before rules were versioned
  */
 public record RuleVersion(
-        UUID body, int version, LocalDate from, CouncilRule rule, @Nullable UUID madeBy, Instant madeAt) {}
+        UUID body,
+        int version,
+        LocalDate from,
+        CouncilRule rule,
+        @Nullable UUID madeBy,
+        Instant madeAt) {}

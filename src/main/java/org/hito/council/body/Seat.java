@@ -31,7 +31,8 @@ public record Seat(
         @Nullable UUID firm) {
 
     /** The holder's substitute, if the body's rule allows one. */
-    public record Substitute(UUID person, LocalDate since, @Nullable LocalDate until) {}
+    public record Substitute(
+            UUID person, LocalDate since, @Nullable LocalDate until) {}
 
     static Seat vacant(
             UUID body, int ordinal, Position position, String institution, Sector sector, @Nullable UUID firm) {

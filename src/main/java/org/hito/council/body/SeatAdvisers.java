@@ -24,7 +24,8 @@ import org.springframework.transaction.annotation.Transactional;
 public class SeatAdvisers {
 
     /** @param person null if not known yet; the firm's seat then stays vacant */
-    public record Adviser(String firm, @Nullable UUID person, @Nullable FirmPost post) {}
+    public record Adviser(
+            String firm, @Nullable UUID person, @Nullable FirmPost post) {}
 
     private final AddBody addBody;
     private final AddSeat addSeat;

@@ -186,8 +186,7 @@ class SeatRecords implements RecordDeclaration {
                                 List.of(SEAT, "since"),
                                 List.of("tenure"),
                                 Match.LAST,
-                                ofBody(
-                                        """
+                                ofBody("""
                                         SELECT t.seat, t.since, t.holder AS tenure, s.body
                                         FROM council_tenure t JOIN council_seat s ON s.id = t.seat
                                         """))
@@ -198,8 +197,7 @@ class SeatRecords implements RecordDeclaration {
                         List.of(SEAT, "since"),
                         List.of("substitute"),
                         Match.COPY,
-                        ofBody(
-                                """
+                        ofBody("""
                                 SELECT u.seat, u.since, u.person AS substitute, s.body
                                 FROM council_substitute u JOIN council_seat s ON s.id = u.seat
                                 """)),
@@ -209,8 +207,7 @@ class SeatRecords implements RecordDeclaration {
                                 List.of(SEAT, "since"),
                                 List.of("standIn", "standInUntil"),
                                 Match.LAST,
-                                ofBody(
-                                        """
+                                ofBody("""
                                         SELECT u.seat, u.since, u.person AS "standIn", u.until AS "standInUntil", s.body
                                         FROM council_substitute u JOIN council_seat s ON s.id = u.seat
                                         """))
@@ -222,8 +219,7 @@ class SeatRecords implements RecordDeclaration {
                                 List.of(SEAT, "since"),
                                 List.of(UNTIL),
                                 Match.COPY,
-                                ofBody(
-                                        """
+                                ofBody("""
                                         SELECT t.seat, t.since, t.until, s.body FROM council_tenure t JOIN council_seat s ON s.id = t.seat
                                         """),
                                 (event, until) ->
@@ -270,8 +266,7 @@ class SeatRecords implements RecordDeclaration {
                                 List.of("body"),
                                 List.of(RULE, "version", "from"),
                                 Match.LAST,
-                                ofBody(
-                                        """
+                                ofBody("""
                                         SELECT body, rule AS "rule:json", version, holds_from AS "from" FROM council_rule r
                                         WHERE version = (SELECT max(version) FROM council_rule l WHERE l.body = r.body)
                                         """))
@@ -285,17 +280,10 @@ class SeatRecords implements RecordDeclaration {
      */
     private Comparison tenures(String event, String end) {
         return new Comparison(
-                SEAT,
-                Set.of(event),
-                List.of(SEAT),
-                List.of("holder", end),
-                Match.SOME,
-                ofBody(
-                        """
+                SEAT, Set.of(event), List.of(SEAT), List.of("holder", end), Match.SOME, ofBody("""
                         SELECT t.seat, t.holder, t.%1$s, s.body FROM council_tenure t JOIN council_seat s ON s.id = t.seat
                         WHERE t.%1$s IS NOT NULL ORDER BY t.since
-                        """
-                                .formatted(end)));
+                        """.formatted(end)));
     }
 
     /** A column that is null until an entry sets it. */

@@ -51,11 +51,13 @@ public class TaskAssigneeFinder implements NextStepFinder.AssigneeNames {
                 people.all(who.values().stream().flatMap(Set::stream).collect(toSet()));
         return who.entrySet().stream()
                 .filter(it -> !it.getValue().isEmpty())
-                .collect(toMap(Map.Entry::getKey, it -> it.getValue().stream()
-                        .flatMap(id -> Stream.ofNullable(known.get(id)))
-                        .map(PersonView::displayName)
-                        .sorted()
-                        .collect(joining(", "))));
+                .collect(toMap(
+                        Map.Entry::getKey,
+                        it -> it.getValue().stream()
+                                .flatMap(id -> Stream.ofNullable(known.get(id)))
+                                .map(PersonView::displayName)
+                                .sorted()
+                                .collect(joining(", "))));
     }
 
     /** Returns the ids of the people responsible, by task id. */

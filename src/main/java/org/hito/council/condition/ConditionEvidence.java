@@ -22,8 +22,7 @@ public class ConditionEvidence implements FrozenFileReferences {
     }
 
     public boolean names(UUID initiative, UUID document) {
-        return jdbc.sql(
-                        """
+        return jdbc.sql("""
                         SELECT EXISTS (SELECT 1 FROM council_condition c JOIN council_item i ON i.id = c.item
                           WHERE i.initiative = ? AND c.evidence LIKE '%' || ? || '%')
                         """)
@@ -35,8 +34,7 @@ public class ConditionEvidence implements FrozenFileReferences {
     /** The evidence on which a condition was verified is part of that decision. */
     @Override
     public boolean contain(DocumentView document, Instant until) {
-        return jdbc.sql(
-                        """
+        return jdbc.sql("""
                         SELECT EXISTS (SELECT 1 FROM council_condition c JOIN council_item i ON i.id = c.item
                           WHERE i.initiative = ? AND strpos(c.evidence, ?) > 0 AND c.status = 'MET' AND c.settled_at <= ?)
                         """)

@@ -57,7 +57,8 @@ public class ConditionList implements SubjectLoader<ConditionContext> {
      *
      * @param pending only conditions that still need action
      */
-    public record Filter(@Nullable UUID initiative, @Nullable UUID body, boolean pending) {}
+    public record Filter(
+            @Nullable UUID initiative, @Nullable UUID body, boolean pending) {}
 
     public PageOf<TrackedCondition> page(Filter filter, @Nullable String after, int limit) {
         return source(filter).page(after, limit);

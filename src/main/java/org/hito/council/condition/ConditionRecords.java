@@ -148,42 +148,27 @@ class ConditionRecords implements RecordDeclaration {
                 .page("/conditions/{id}")
                 .titledBy("text")
                 .linkedBy("condition", 20, conditions::visible)
-                .files(
-                        PageFiles.of(
-                                "/conditions/{id}",
-                                """
+                .files(PageFiles.of("/conditions/{id}", """
                                 SELECT c.id, i.initiative, c.evidence AS files FROM council_condition c JOIN council_item i ON i.id = c.item
                                 """))
-                .files(
-                        PageFiles.onPage(
-                                "/tasks/{task}",
-                                """
+                .files(PageFiles.onPage("/tasks/{task}", """
                                 SELECT c.evidence FROM inbox_task t JOIN council_condition c ON c.id::text = t.business_key WHERE t.id = :task
                                 """))
                 .shownOn(PageContent.initiative("/initiatives/{id}", "condition"))
                 .shownOn(PageContent.initiative("/initiatives/{id}/council", "condition"))
                 .shownOn(PageContent.list("/conditions", "condition"))
                 .shownOn(PageContent.list("/decisions", "condition"))
-                .shownOn(PageContent.compared(
-                        "/rounds/{id}",
-                        """
+                .shownOn(PageContent.compared("/rounds/{id}", """
                                 SELECT coalesce('initiative:' || i.initiative, 'body:' || i.body), '/conditions/' || c.id
                                 FROM council_round r JOIN council_item i ON i.id = r.item JOIN council_condition c ON c.round = r.id WHERE r.id = :id
-                                """,
-                        "condition"))
-                .shownOn(PageContent.compared(
-                        "/projects/{id}",
-                        """
+                                """, "condition"))
+                .shownOn(PageContent.compared("/projects/{id}", """
                                 SELECT 'initiative:' || i.initiative, '/conditions/' || c.id
                                 FROM council_item i JOIN council_condition c ON c.item = i.id WHERE i.project = :id
-                                """,
-                        "condition"))
-                .shownOn(PageContent.known(
-                        "/bodies/{id}",
-                        """
+                                """, "condition"))
+                .shownOn(PageContent.known("/bodies/{id}", """
                                 SELECT '/conditions/' || c.id FROM council_condition c JOIN council_item i ON i.id = c.item WHERE i.body = :id
-                                """,
-                        "condition"))
+                                """, "condition"))
                 .comparedBy(this::comparisons));
     }
 
@@ -212,8 +197,7 @@ class ConditionRecords implements RecordDeclaration {
                         NAMED,
                         List.of(STATUS),
                         Match.LAST,
-                        conditions(
-                                """
+                        conditions("""
                                 CASE WHEN c.status = 'LAPSED' OR c.status <> 'OPEN' AND c.lapsed_at IS NOT NULL THEN 'LAPSED'
                                   ELSE 'OPEN' END AS status"""),
                         (event, value) -> String.valueOf(TIME.get(event))),
@@ -224,8 +208,7 @@ class ConditionRecords implements RecordDeclaration {
                                 NAMED,
                                 List.of("decision"),
                                 Match.COPY,
-                                conditions(
-                                        """
+                                conditions("""
                                 (SELECT r.id FROM council_round r WHERE r.item = c.item ORDER BY r.id = c.round DESC, r.number DESC LIMIT 1) AS decision"""),
                                 Reading.named("round"))
                         .since("decision"),
@@ -236,8 +219,7 @@ class ConditionRecords implements RecordDeclaration {
                                 List.of(CONDITION),
                                 SHOWN,
                                 Match.COPY,
-                                conditions(
-                                        """
+                                conditions("""
                                         c.shown, CASE WHEN c.shown_at IS NOT NULL OR c.evidence <> '[]' THEN c.evidence END AS "documents:json",
                                           c.shown_at AS "shownAt"
                                         """))

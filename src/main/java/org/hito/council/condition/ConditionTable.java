@@ -27,8 +27,7 @@ class ConditionTable {
     static final Rows<TrackedCondition> ROW = Rows.of(TrackedCondition.class);
 
     /** Ignores settlement or evidence columns of a condition that has neither: such values were written outside Hito. */
-    static final String CONDITIONS =
-            """
+    static final String CONDITIONS = """
             SELECT c.id, c.round, c.item, c.text, c.due, c.owner, c.status, c.set_at, c.grounds, c.extensions, c.settled_at,
               CASE WHEN c.settled_at IS NOT NULL THEN c.settled_by END AS settled_by,
               i.kind, i.title, i.body, %s AS body_name, i.initiative, i.phase, c.lapsed_at AS lapsed,
@@ -37,8 +36,7 @@ class ConditionTable {
             FROM council_condition c JOIN council_item i ON i.id = c.item JOIN council_body b ON b.id = i.body
             LEFT JOIN LATERAL (SELECT c.shown AS text, c.shown_by AS by, c.shown_at AS at, c.evidence AS documents
               WHERE c.shown IS NOT NULL AND c.shown_by IS NOT NULL AND c.shown_at IS NOT NULL) e ON true
-            """
-                    .formatted(BodyNameSql.at("c.set_at"));
+            """.formatted(BodyNameSql.at("c.set_at"));
 
     /** Selects the conditions that still need action; see {@link TrackedCondition#asked}. */
     static final String ASKED = "(c.status IN ('OPEN', 'SHOWN') OR c.status = 'LAPSED' AND i.kind = 'PROJECT')";
@@ -55,8 +53,7 @@ class ConditionTable {
 
     /** Inserts a condition. Its owner is the initiative's director or, if there is none, the matter's submitter. */
     void add(UUID id, UUID round, UUID item, org.hito.council.round.Condition condition, Instant now) {
-        jdbc.sql(
-                        """
+        jdbc.sql("""
                         INSERT INTO council_condition (id, round, item, text, due, owner, status, set_at)
                         SELECT ?, ?, i.id, ?, ?, coalesce(n.stand_in, n.director, i.submitter), 'OPEN', ?
                         FROM council_item i LEFT JOIN initiative_view n ON n.id = i.initiative WHERE i.id = ?
@@ -111,8 +108,7 @@ class ConditionTable {
     }
 
     void shown(UUID id, TrackedCondition.Evidence evidence) {
-        jdbc.sql(
-                        """
+        jdbc.sql("""
                         UPDATE council_condition SET status = 'SHOWN', shown = ?, evidence = ?, shown_by = ?, shown_at = ?,
                           settled_at = NULL
                         WHERE id = ?
@@ -128,14 +124,11 @@ class ConditionTable {
 
     /** Records that the evidence was sent back. A condition that had lapsed before becomes lapsed again. */
     void sentBack(UUID id, String grounds, LocalDate due) {
-        jdbc.sql(
-                        """
+        jdbc.sql("""
                         UPDATE council_condition SET status = CASE WHEN lapsed_at IS NULL THEN 'OPEN' ELSE 'LAPSED' END,
                           settled_at = lapsed_at, grounds = ?, due = ?
                         WHERE id = ?
-                        """)
-                .params(grounds, due, id)
-                .update();
+                        """).params(grounds, due, id).update();
     }
 
     void lapsed(UUID id, Instant now) {
@@ -147,14 +140,11 @@ class ConditionTable {
 
     /** Reopens a lapsed condition as if it had never lapsed. */
     void revived(UUID id) {
-        jdbc.sql(
-                        """
+        jdbc.sql("""
                         UPDATE council_condition SET status = CASE status WHEN 'LAPSED' THEN 'OPEN' ELSE status END,
                           settled_at = NULL, lapsed_at = NULL
                         WHERE id = ?
-                        """)
-                .param(id)
-                .update();
+                        """).param(id).update();
     }
 
     void updateOwner(UUID id, UUID owner) {
@@ -182,8 +172,7 @@ class ConditionTable {
     }
 
     void settle(UUID id, ConditionStatus status, @Nullable UUID by, @Nullable String grounds, Instant now) {
-        jdbc.sql(
-                        """
+        jdbc.sql("""
                         UPDATE council_condition SET status = :status, settled_by = :by, settled_at = :at,
                           grounds = coalesce(:grounds, grounds) WHERE id = :id
                         """)

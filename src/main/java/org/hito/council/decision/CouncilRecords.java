@@ -114,14 +114,12 @@ class CouncilRecords implements RecordDeclaration {
      * True if the session to which the vote was adjourned has been rescheduled since; the round's reason names the session's
      * time.
      */
-    private static final String MOVED =
-            """
+    private static final String MOVED = """
             EXISTS (SELECT 1 FROM audit_entry e JOIN audit_value v USING (stream, seq) WHERE e.stream = 'body:' || i.body
               AND e.event IN ('council.session-moved', 'council.session-relocated') AND audit_readable(v.data) ->> 'session' = r.put_off_to::text)""";
 
     private static final String OF_ROUND = " FROM council_round r JOIN council_item i ON i.id = r.item ";
-    private static final String BALLOTS =
-            """
+    private static final String BALLOTS = """
             b.seat, b.vote, b.person AS "castBy", b.cast_at AS "castAt", b.changed_at AS "changedAt", b.way, b.grounds, b.conditions AS "conditions:json", b.chosen AS "marked:json", b.steps AS "steps:json", b.withdrawn_at, i.initiative, i.body
             FROM council_ballot b JOIN council_round r ON r.id = b.round JOIN council_item i ON i.id = r.item
             """;
@@ -130,16 +128,14 @@ class CouncilRecords implements RecordDeclaration {
      * A ballot carried over when a written vote resumed has the timestamps of the round in which it was first cast, and that
      * round's audit entry records it.
      */
-    private static final String TAKEN_OVER =
-            """
+    private static final String TAKEN_OVER = """
             JOIN LATERAL (SELECT f.id AS first FROM council_round f JOIN council_ballot o ON o.round = f.id
               WHERE f.item = r.item AND f.number < r.number AND f.put_off_to IS NOT NULL
                 AND o.seat = b.seat AND o.cast_at = b.cast_at AND o.changed_at IS NOT DISTINCT FROM b.changed_at
               ORDER BY f.number LIMIT 1) kept ON true
             """;
 
-    private static final String ROUNDS_OF_BODY =
-            """
+    private static final String ROUNDS_OF_BODY = """
             SELECT '/rounds/' || r.id FROM council_round r JOIN council_item i ON i.id = r.item WHERE i.body = :id
             """;
 
@@ -230,10 +226,7 @@ class CouncilRecords implements RecordDeclaration {
                         .page("/decisions/{id}")
                         .listedOn("/initiatives/{id}/council")
                         .linkedBy(this::roundOf, 30, access::visible)
-                        .shownOn(
-                                PageContent.compared(
-                                        "/rounds/{id}",
-                                        """
+                        .shownOn(PageContent.compared("/rounds/{id}", """
                                 SELECT coalesce('initiative:' || i.initiative, 'body:' || i.body), i.id::text
                                 FROM council_round r JOIN council_item i ON i.id = r.item WHERE r.id = :id
                                 """))
@@ -323,13 +316,10 @@ class CouncilRecords implements RecordDeclaration {
                         List.of(ROUND),
                         List.of("outcome", "tally"),
                         LAST,
-                        ofRound(
-                                """
+                        ofRound("""
                                 SELECT r.id AS round, r.outcome, CASE WHEN r.status IN ('OPEN', 'CLOSED') THEN r.tally END AS "tally:json",
                                   i.initiative, i.body
-                                """
-                                        + OF_ROUND,
-                                CouncilRecords::retainCounts)),
+                                """ + OF_ROUND, CouncilRecords::retainCounts)),
                 new Comparison(
                                 RESOLUTION,
                                 CLOSED,
@@ -365,11 +355,9 @@ class CouncilRecords implements RecordDeclaration {
                                 List.of(ROUND),
                                 List.of("closedAt", "endedBy"),
                                 LAST,
-                                ofRound(
-                                        """
+                                ofRound("""
                                         SELECT r.id AS round, r.closed_at AS "closedAt", r.ended_by AS "endedBy", i.initiative, i.body
-                                        """
-                                                + OF_ROUND),
+                                        """ + OF_ROUND),
                                 (event, end) -> end != null
                                         ? end
                                         : event.equals(CouncilAuditEvents.ROUND_OPENED) ? NOTHING : UNTOLD)
@@ -389,24 +377,20 @@ class CouncilRecords implements RecordDeclaration {
                         List.of(ROUND),
                         List.of("title", "textHash", "rule"),
                         LAST,
-                        ofRound(
-                                """
+                        ofRound("""
                                 SELECT r.id AS round, i.title, encode(sha256(convert_to(r.text, 'UTF8')), 'hex') AS "textHash", r.rule AS "rule:json",
                                   i.initiative, i.body
-                                """
-                                        + OF_ROUND)),
+                                """ + OF_ROUND)),
                 new Comparison(
                         "question",
                         Set.of(CouncilAuditEvents.ROUND_OPENED),
                         List.of(ROUND),
                         List.of("number", "openedAt", "inSession", "secondCall", "ruleVersion"),
                         LAST,
-                        ofRound(
-                                """
+                        ofRound("""
                                 SELECT r.id AS round, r.number, r.opened_at AS "openedAt", r.in_session AS "inSession",
                                   r.second_call AS "secondCall", r.rule_version AS "ruleVersion", i.initiative, i.body
-                                """
-                                        + OF_ROUND)),
+                                """ + OF_ROUND)),
                 new Comparison(
                         "question",
                         Set.of(CouncilAuditEvents.ROUND_OPENED),
@@ -431,11 +415,9 @@ class CouncilRecords implements RecordDeclaration {
                         List.of(ROUND),
                         List.of("textHash"),
                         COPY,
-                        ofRound(
-                                """
+                        ofRound("""
                                 SELECT r.id AS round, encode(sha256(convert_to(i.text, 'UTF8')), 'hex') AS "textHash", i.initiative, i.body
-                                """
-                                        + OF_ROUND + "WHERE i.text <> r.text")),
+                                """ + OF_ROUND + "WHERE i.text <> r.text")),
                 new Comparison(
                         "question",
                         Set.of(
@@ -485,14 +467,10 @@ class CouncilRecords implements RecordDeclaration {
                 items(
                         List.of("title", PAPERS),
                         rows.unshown(
-                                "/bodies/{id}",
-                                "body",
-                                """
+                                "/bodies/{id}", "body", """
                         SELECT i.id AS item, i.title, i.papers AS "papers:json", %s i.initiative, i.body FROM council_item i
                         WHERE i.id IN (SELECT id FROM council_item its WHERE NOT EXISTS (SELECT 1 FROM council_round r WHERE r.item = its.id))
-                        """
-                                        .formatted(AS_ASKED),
-                                CouncilRecords::normaliseDocuments)),
+                        """.formatted(AS_ASKED), CouncilRecords::normaliseDocuments)),
                 new Comparison(
                         "question",
                         Set.of(

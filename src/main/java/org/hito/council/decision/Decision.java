@@ -67,7 +67,8 @@ public record Decision(
      * @param outcome null until it is decided
      */
     @Schema(name = "DecisionLink")
-    public record Link(UUID item, UUID round, String title, @Nullable Outcome outcome) {
+    public record Link(
+            UUID item, UUID round, String title, @Nullable Outcome outcome) {
 
         /** An undecided matter is not in the register: its vote was withdrawn or is still open. */
         @JsonIgnore

@@ -39,14 +39,12 @@ public class DecisionRegister {
      * is a subquery to hide its selectivity from PostgreSQL, which would expect almost no hits for several words and load
      * all decisions before returning the first.
      */
-    private static final String WORDS =
-            """
+    private static final String WORDS = """
             (SELECT concat_ws(' ', known.text, i.search_text) LIKE ALL (:words) AND (known.text LIKE ALL (:words)
                  OR NOT %2$s)
                FROM (SELECT concat_ws(' ', i.search_title, (SELECT its.search_text FROM initiative_view its WHERE its.id = i.initiative),
                  (SELECT string_agg(%1$s, ' ') FROM council_condition c WHERE c.round = r.id)) AS text OFFSET 0) known)
-            """
-                    .formatted(SearchPatterns.plainSql("c.text"), ItemVisibilitySql.RECUSED);
+            """.formatted(SearchPatterns.plainSql("c.text"), ItemVisibilitySql.RECUSED);
 
     private static final String ROUNDS =
             "SELECT r.id, r.closed_at AS decided_at, r.outcome, i.title, i.initiative AS initiative_id"
@@ -178,10 +176,12 @@ public class DecisionRegister {
     }
 
     private Decision load(UUID round) {
-        return RequestCache.read(new CacheKey(round), () -> ofReader(" AND r.id = :round")
-                        .param("round", round)
-                        .query(DecisionRows.ROW)
-                        .optional())
+        return RequestCache.read(
+                        new CacheKey(round),
+                        () -> ofReader(" AND r.id = :round")
+                                .param("round", round)
+                                .query(DecisionRows.ROW)
+                                .optional())
                 .orElseThrow(() -> new NotFound("problem.decision-not-found"));
     }
 

@@ -43,17 +43,14 @@ class DecisionReviewReminders {
     /** Sends the due notifications. A second instance finds that they have been sent. */
     @Scheduled(initialDelayString = "1m", fixedDelayString = "1h")
     public void sendReminders() {
-        List<ReviewDue> due = jdbc.sql(
-                        """
+        List<ReviewDue> due =
+                jdbc.sql("""
                         SELECT r.id AS round, i.title, i.body, i.initiative, w.due, w.grounds
                         FROM council_review w JOIN council_round r ON r.id = w.round JOIN council_item i ON i.id = r.item
                         WHERE w.due <= ? AND w.told IS DISTINCT FROM w.due
                           AND NOT EXISTS (SELECT 1 FROM council_item o JOIN council_round x ON x.item = o.id
                                           WHERE o.supersedes = i.id AND x.outcome IS NOT NULL)
-                        """)
-                .param(calendar.today())
-                .query(ReviewDue.class)
-                .list();
+                        """).param(calendar.today()).query(ReviewDue.class).list();
         items.forEach("decision-reviews", due, it -> new JobItem(it.round(), it.initiative()), it -> {
             if (claim(it)) {
                 sendReminders(it);

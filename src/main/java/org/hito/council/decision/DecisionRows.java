@@ -10,14 +10,13 @@ final class DecisionRows {
 
     static final Rows<Decision> ROW = Rows.of(Decision.class);
 
-    static final String DECISIONS =
-            """
+    static final String DECISIONS = """
             SELECT r.id, r.number, r.outcome, r.closed_at AS decided_at, r.ended_by, r.in_session, r.second_call,
               i.id AS item, i.kind, i.title, i.phase, i.submission, i.body,
               """
-                    + BodyNameSql.at("r.closed_at")
-                    + " AS body_name, "
-                    + """
+            + BodyNameSql.at("r.closed_at")
+            + " AS body_name, "
+            + """
               n.id AS initiative_id, n.reference AS initiative_reference, n.name AS initiative_name,
               i.choice IS NOT NULL AS choosing, roll.seats, roll.recused, roll.papers_closed,
               (SELECT count(*) FROM (
@@ -58,8 +57,7 @@ final class DecisionRows {
               JOIN council_round x ON x.item = o.id WHERE o.supersedes = i.id
               ORDER BY o.submitted_at DESC, x.number DESC LIMIT 1) newer ON true
             WHERE r.status = 'CLOSED'
-            """
-                            .formatted(Objection.STANDING, ItemVisibilitySql.RECUSED);
+            """.formatted(Objection.STANDING, ItemVisibilitySql.RECUSED);
 
     private DecisionRows() {}
 }

@@ -22,8 +22,7 @@ class DependentDecisions implements InitiativeDependents {
 
     @Override
     public List<Dependent> of(UUID initiative) {
-        return jdbc.sql(
-                        """
+        return jdbc.sql("""
                         SELECT 'decision' AS type, r.id, i.title, '/rounds/' || r.id AS path
                         FROM council_item i JOIN council_round r ON r.item = i.id
                         WHERE i.initiative = ? AND r.status = 'CLOSED' ORDER BY r.closed_at, r.id LIMIT ?

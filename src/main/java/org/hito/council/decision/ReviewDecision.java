@@ -136,8 +136,7 @@ public class ReviewDecision
         if (due == null && (decision.review() == null || decision.review().due() == null)) {
             throw new StateConflict("problem.no-review-planned");
         }
-        jdbc.sql(
-                        """
+        jdbc.sql("""
                         INSERT INTO council_review (round, due, grounds, set_by, set_at) VALUES (?, ?, ?, ?, ?)
                         ON CONFLICT (round) DO UPDATE SET due = EXCLUDED.due, grounds = EXCLUDED.grounds,
                           set_by = EXCLUDED.set_by, set_at = EXCLUDED.set_at

@@ -50,10 +50,7 @@ class VoterRecords implements RecordDeclaration {
                                 List.of("round", "seat"),
                                 List.of("voter"),
                                 Match.COPY,
-                                rows.of(
-                                        "/rounds/{id}",
-                                        "round",
-                                        """
+                                rows.of("/rounds/{id}", "round", """
                                         WITH renamed AS MATERIALIZED (
                                           SELECT d ->> 'person' AS person, e.at, d -> 'displayName' ->> 'before' AS was
                                           FROM audit_entry e JOIN audit_value v USING (stream, seq) CROSS JOIN LATERAL audit_readable(v.data) d
@@ -64,8 +61,7 @@ class VoterRecords implements RecordDeclaration {
                                           FROM council_ballot b JOIN person p ON p.id = b.person JOIN council_round r ON r.id = b.round
                                             JOIN council_item i ON i.id = r.item) called
                                         WHERE position('%s' IN voter) = 0
-                                        """
-                                                .formatted(ErasureTerms.MARK)),
+                                        """.formatted(ErasureTerms.MARK)),
                                 (event, name) -> ErasureTerms.areMarkedIn(name) ? UNTOLD : name)
                         .since("voter")
                         .repeating());

@@ -57,8 +57,7 @@ public class VotingRecordQuery {
     /** Returns the records, current seat holders first, then in seat order. */
     public List<VotingRecord> of(UUID body) {
         mustSee(body);
-        return jdbc.sql(
-                        """
+        return jdbc.sql("""
                         WITH called AS (
                           SELECT s.holder AS person, s.seat, s.ordinal, s.position, s.institution, r.closed_at,
                             r.ended_by = 'SETTLED' AS settled, s.recusal IS NOT NULL AS recused,
@@ -81,8 +80,7 @@ public class VotingRecordQuery {
                           count(*) FILTER (WHERE NOT recused AND own IS NOT TRUE AND other IS NOT TRUE) AS missed,
                           count(*) FILTER (WHERE NOT recused AND own IS NOT TRUE AND other IS NOT TRUE AND settled) AS settled
                         FROM called c GROUP BY c.person, c.seat ORDER BY seated DESC, min(c.ordinal), c.person
-                        """
-                                .formatted(RoundSecrecy.UNDECIDED))
+                        """.formatted(RoundSecrecy.UNDECIDED))
                 .param("body", body)
                 .param("today", calendar.today())
                 .query(VotingRecord.class)

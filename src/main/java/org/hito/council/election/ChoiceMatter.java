@@ -58,9 +58,10 @@ class ChoiceMatter implements MatterHandler {
         if (count == null) {
             return;
         }
-        count.chair(calendar.today()).ifPresent(it -> candidates
-                .seatOf(event.item(), it.candidate())
-                .ifPresent(seat -> electedChairTerms.execute(seat, it.from(), event.round())));
+        count.chair(calendar.today())
+                .ifPresent(it -> candidates
+                        .seatOf(event.item(), it.candidate())
+                        .ifPresent(seat -> electedChairTerms.execute(seat, it.from(), event.round())));
         if (!count.result().tied().isEmpty()) {
             openItem.execute(runoff(event.item(), count.choice(), count.result()));
         }

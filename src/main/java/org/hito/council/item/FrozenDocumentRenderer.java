@@ -25,12 +25,13 @@ public interface FrozenDocumentRenderer {
 
         /** The files that are attached to these answers, at any depth. */
         public static Stream<File> in(List<FormValue> values) {
-            return values.stream().flatMap(value -> Stream.of(
-                            value.documents().stream()
-                                    .map(it -> new File(UUID.fromString(it.id()), it.name(), value.label())),
-                            in(value.inside()),
-                            value.rows().stream().flatMap(File::in))
-                    .flatMap(it -> it));
+            return values.stream()
+                    .flatMap(value -> Stream.of(
+                                    value.documents().stream()
+                                            .map(it -> new File(UUID.fromString(it.id()), it.name(), value.label())),
+                                    in(value.inside()),
+                                    value.rows().stream().flatMap(File::in))
+                            .flatMap(it -> it));
         }
     }
 

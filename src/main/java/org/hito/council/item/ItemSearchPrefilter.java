@@ -37,8 +37,7 @@ public class ItemSearchPrefilter {
             "i.search_title LIKE :word%1$d OR i.initiative IN (SELECT id FROM initiative_view n WHERE %2$s LIKE :word%1$d)");
 
     private static final SearchColumns ANYWHERE = new SearchColumns(
-            IN_NAME.gathered
-                    + """
+            IN_NAME.gathered + """
                     UNION ALL SELECT id FROM council_item WHERE search_text LIKE :word%1$d
                     UNION ALL SELECT item FROM council_condition WHERE %3$s LIKE :word%1$d
                     """,

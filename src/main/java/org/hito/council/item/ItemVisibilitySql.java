@@ -27,8 +27,7 @@ public class ItemVisibilitySql {
      * They retain access to a matter that was left out and then voted on in writing. Whoever stops working for the body loses
      * that access, except the secretary of a session that has begun, who still has to sign its minutes.
      */
-    public static final String KEPT =
-            """
+    public static final String KEPT = """
             EXISTS (SELECT 1 FROM council_session_point p JOIN council_session m ON m.id = p.session
               WHERE p.item = i.id AND (m.secretary = :person AND m.secretary_left IS NOT TRUE
                 OR :person IN (m.secretary, m.convened_by) AND EXISTS (
@@ -57,16 +56,14 @@ public class ItemVisibilitySql {
      * list is scanned. Rolls are read in index order: they name so few people that PostgreSQL would otherwise scan them all,
      * expecting an early hit.
      */
-    private static final String RELATED =
-            """
+    private static final String RELATED = """
             SELECT EXISTS (SELECT 1 FROM %1$s t WHERE t.person = :person)
               OR EXISTS (SELECT 1 FROM initiative_view WHERE body = ANY (:bodies))
               OR EXISTS (SELECT 1 FROM council_item WHERE initiative IS NULL AND body = ANY (:bodies))
               OR EXISTS (SELECT 1 FROM council_session WHERE :person IN (secretary, convened_by))
               OR (SELECT holder = :person FROM %2$s WHERE holder >= :person ORDER BY holder LIMIT 1) IS TRUE
               OR (SELECT substitute = :person FROM %2$s WHERE substitute >= :person ORDER BY substitute LIMIT 1) IS TRUE
-            """
-                    .formatted(Team.TODAY, ROLL);
+            """.formatted(Team.TODAY, ROLL);
 
     /** Whether {@link #visibleCondition} can match anything at all, for queries that check row by row. */
     public static final String ANY = "(:everything OR :related)";
@@ -93,8 +90,7 @@ public class ItemVisibilitySql {
                    SELECT 1 FROM %s t WHERE t.initiative = i.initiative AND t.person = :person) OR (i.initiative IS NULL AND i.body = ANY (:bodies)) OR EXISTS (
                    SELECT 1 FROM initiative_view its WHERE its.id = i.initiative AND its.body = ANY (:bodies)) OR %s OR EXISTS (
                    SELECT 1 FROM %s s WHERE s.round = %s AND :person IN (s.holder, s.substitute)))) AND %s)
-               """
-                .formatted(or, Team.TODAY, KEPT, ROLL, round, Exclusion.listed("i.initiative"));
+               """.formatted(or, Team.TODAY, KEPT, ROLL, round, Exclusion.listed("i.initiative"));
     }
 
     /**
@@ -105,8 +101,7 @@ public class ItemVisibilitySql {
         return """
                 (cardinality(:bodies) > 0 AND (SELECT %s FROM council_item i WHERE i.initiative = %s
                                                ORDER BY i.submitted_at DESC, i.id DESC LIMIT 1) IS TRUE)
-                """
-                .formatted(RECUSED, initiative);
+                """.formatted(RECUSED, initiative);
     }
 
     public StatementSpec bind(StatementSpec statement) {
@@ -121,11 +116,13 @@ public class ItemVisibilitySql {
     }
 
     private boolean related(UUID person, UUID[] bodies) {
-        return RequestCache.read(new RelatedOf(person), () -> jdbc.sql(RELATED)
-                .param("person", person)
-                .param("bodies", bodies)
-                .query(Boolean.class)
-                .single());
+        return RequestCache.read(
+                new RelatedOf(person),
+                () -> jdbc.sql(RELATED)
+                        .param("person", person)
+                        .param("bodies", bodies)
+                        .query(Boolean.class)
+                        .single());
     }
 
     private record RelatedOf(UUID person) {}

@@ -35,8 +35,7 @@ public class SupersededDecisions {
     }
 
     public Links of(Collection<UUID> items) {
-        List<Pair> pairs = jdbc.sql(
-                        """
+        List<Pair> pairs = jdbc.sql("""
                         SELECT o.id AS older_item, o.title AS older_title, ro.id AS older_round,
                                ro.status = 'WITHDRAWN' AS older_corrected, ro.status = 'WITHDRAWN' AS newer_corrected,
                                n.id AS newer_item, n.title AS newer_title, rn.id AS newer_round

@@ -192,16 +192,12 @@ class CouncilSessionRecords implements RecordDeclaration {
                                 List.of(SESSION),
                                 List.of(ROLL),
                                 Match.COPY,
-                                rows.of(
-                                        "/sessions/{id}",
-                                        SESSION,
-                                        """
+                                rows.of("/sessions/{id}", SESSION, """
                                         SELECT id AS session, body, (SELECT jsonb_agg(jsonb_build_object('seat', s.seat, 'institution', s.institution,
                                             'person', s.person, 'mode', s.mode, 'arrived', s.arrived, 'left', s.gone) ORDER BY s.seat::text COLLATE "C")
                                           FROM council_session_seat s WHERE s.session = council_session.id) AS "roll:json"
                                         FROM council_session WHERE status = 'CLOSED'
-                                        """,
-                                        CouncilSessionRecords::normaliseRoll),
+                                        """, CouncilSessionRecords::normaliseRoll),
                                 (event, roll) -> roll instanceof List<?> seats ? inOrder(seats, CAME) : roll)
                         .since(ROLL),
                 // the matter and status of each agenda item, once the session has closed
@@ -211,10 +207,7 @@ class CouncilSessionRecords implements RecordDeclaration {
                                 List.of(SESSION),
                                 List.of(AGENDA),
                                 Match.COPY,
-                                rows.of(
-                                        "/sessions/{id}",
-                                        SESSION,
-                                        """
+                                rows.of("/sessions/{id}", SESSION, """
                                         SELECT id AS session, body, (SELECT jsonb_agg(jsonb_build_object('number', p.number, 'item', p.item,
                                             'status', p.status) ORDER BY p.number)
                                           FROM council_session_point p WHERE p.session = council_session.id AND p.omitted IS NOT TRUE) AS "agenda:json"
@@ -241,8 +234,7 @@ class CouncilSessionRecords implements RecordDeclaration {
                                 List.of(SESSION),
                                 List.of("holders"),
                                 Match.COPY,
-                                sessions(
-                                        """
+                                sessions("""
                                         (SELECT jsonb_agg(s.seat || ' ' || coalesce(s.holder::text, 'null') ORDER BY s.seat::text COLLATE "C") FROM council_session_seat s
                                           WHERE s.session = council_session.id) AS "holders:json"
                                         """))
@@ -253,8 +245,7 @@ class CouncilSessionRecords implements RecordDeclaration {
                                 List.of(SESSION),
                                 List.of("seatPositions"),
                                 Match.COPY,
-                                sessions(
-                                        """
+                                sessions("""
                                         (SELECT jsonb_agg(jsonb_build_object('seat', s.seat, 'position', s.position, 'substitute', s.substitute)
                                             ORDER BY s.seat::text COLLATE "C")
                                           FROM council_session_seat s WHERE s.session = council_session.id) AS "seatPositions:json"
@@ -286,10 +277,7 @@ class CouncilSessionRecords implements RecordDeclaration {
                                 List.of(SESSION, NUMBER),
                                 List.of(GROUNDS),
                                 Match.COPY,
-                                rows.of(
-                                        "/sessions/{id}",
-                                        SESSION,
-                                        """
+                                rows.of("/sessions/{id}", SESSION, """
                                 SELECT p.session, p.number, s.body, p.grounds FROM council_session_point p JOIN council_session s ON s.id = p.session
                                 """),
                                 Reading::unlessErased)
@@ -305,10 +293,7 @@ class CouncilSessionRecords implements RecordDeclaration {
                                 List.of(SESSION, NUMBER),
                                 POINT,
                                 Match.COPY,
-                                rows.of(
-                                        "/sessions/{id}",
-                                        SESSION,
-                                        """
+                                rows.of("/sessions/{id}", SESSION, """
                                         SELECT p.session, p.number, s.body, p.round, nullif(p.present, 0) AS present, nullif(p.needed, 0) AS needed
                                         FROM council_session_point p JOIN council_session s ON s.id = p.session
                                         """),
@@ -322,10 +307,7 @@ class CouncilSessionRecords implements RecordDeclaration {
                                 List.of("round", "seat"),
                                 List.of(HAND_OF),
                                 Match.COPY,
-                                rows.of(
-                                        "/sessions/{id}",
-                                        SESSION,
-                                        """
+                                rows.of("/sessions/{id}", SESSION, """
                                         SELECT p.session, b.round, b.seat, h.seat AS "handOf", i.initiative, i.body
                                         FROM council_ballot b JOIN council_session_point p ON p.round = b.round
                                           JOIN council_round r ON r.id = b.round JOIN council_item i ON i.id = r.item
@@ -341,10 +323,7 @@ class CouncilSessionRecords implements RecordDeclaration {
                                 List.of("round", "seat"),
                                 List.of("vote"),
                                 Match.COPY,
-                                rows.of(
-                                        "/sessions/{id}",
-                                        SESSION,
-                                        """
+                                rows.of("/sessions/{id}", SESSION, """
                                         SELECT h.session, p.round, h.seat, h.vote, i.initiative, i.body
                                         FROM council_session_hand h JOIN council_session_point p ON p.session = h.session AND p.number = h.number
                                           JOIN council_round r ON r.id = p.round JOIN council_item i ON i.id = r.item WHERE h.option IS NULL

@@ -11,7 +11,12 @@ import org.jspecify.annotations.Nullable;
  * @param place its position in the minutes, from 1
  * @param wording the latest edit, or null if there is none
  */
-public record DraftPoint(UUID id, UUID minutes, int number, int place, @Nullable Wording wording) {
+public record DraftPoint(
+        UUID id,
+        UUID minutes,
+        int number,
+        int place,
+        @Nullable Wording wording) {
 
     public static final int BESIDE = 0;
 

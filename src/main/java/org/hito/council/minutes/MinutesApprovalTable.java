@@ -56,15 +56,13 @@ public class MinutesApprovalTable {
 
     /** The session that has the minutes on its agenda and has not decided on them. */
     Optional<ScheduledApproval> scheduledApproval(UUID minutes) {
-        return RequestCache.read(new ScheduledApprovalKey(minutes), () -> jdbc.sql(
-                        """
+        return RequestCache.read(
+                new ScheduledApprovalKey(minutes),
+                () -> jdbc.sql("""
                         SELECT s.planned, p.status = 'OPEN' AS voting FROM council_minutes_point m
                         JOIN council_session_point p ON p.item = m.item AND p.status IN ('WAITING', 'OPEN')
                         JOIN council_session s ON s.id = p.session WHERE m.minutes = ? AND m.open
-                        """)
-                .param(minutes)
-                .query(AHEAD)
-                .optional());
+                        """).param(minutes).query(AHEAD).optional());
     }
 
     private record ScheduledApprovalKey(UUID minutes) {}

@@ -40,7 +40,10 @@ public class MinutesList implements MinutesOfSession {
     }
 
     /** A null component does not filter. */
-    public record Filter(@Nullable UUID body, @Nullable UUID session, @Nullable MinutesStatus status) {}
+    public record Filter(
+            @Nullable UUID body,
+            @Nullable UUID session,
+            @Nullable MinutesStatus status) {}
 
     @Override
     public List<MinutesReference> of(UUID session) {
@@ -97,15 +100,12 @@ public class MinutesList implements MinutesOfSession {
     /** The same without an access check. */
     public List<Minutes> allOfRounds(Collection<UUID> rounds) {
         UUID[] roundIds = rounds.toArray(UUID[]::new);
-        List<UUID> ids = jdbc.sql(
-                        """
+        List<UUID> ids =
+                jdbc.sql("""
                         WITH told AS (SELECT id FROM council_minutes WHERE round = ANY (?)
                           OR session IN (SELECT session FROM council_session_point WHERE round = ANY (?)))
                         SELECT id FROM council_minutes WHERE id IN (SELECT id FROM told) OR corrects IN (SELECT id FROM told)
-                        """)
-                .params(roundIds, roundIds)
-                .query(UUID.class)
-                .list();
+                        """).params(roundIds, roundIds).query(UUID.class).list();
         return table.all(ids);
     }
 
@@ -127,7 +127,6 @@ public class MinutesList implements MinutesOfSession {
         return """
                 it.id <> ALL (:withheld) AND (it.body = ANY (:minutesBodies) OR :person IN (it.chair, it.secretary)
                   OR (SELECT %s FROM (SELECT it.session) m))
-                """
-                .formatted(MinutesTable.OF_TENURE);
+                """.formatted(MinutesTable.OF_TENURE);
     }
 }

@@ -129,8 +129,7 @@ class MinutesRecords implements RecordDeclaration {
                                 List.of(MINUTES, "point"),
                                 List.of("recommendations"),
                                 LAST,
-                                of(
-                                        """
+                                of("""
                                         SELECT p.minutes, m.body, p.number AS point, w.recommendations
                                         FROM council_minutes m JOIN council_draft_point p ON p.minutes = m.id
                                         JOIN LATERAL (SELECT recommendations FROM council_draft_wording
@@ -145,8 +144,7 @@ class MinutesRecords implements RecordDeclaration {
                                 List.of(MINUTES),
                                 List.of("tookPlaceAt", "draftedAt"),
                                 LAST,
-                                of(
-                                        """
+                                of("""
                                         SELECT id AS minutes, body, about AS "tookPlaceAt", drafted_at AS "draftedAt" FROM council_minutes
                                         """))
                         .since("tookPlaceAt", "draftedAt"),
@@ -165,8 +163,7 @@ class MinutesRecords implements RecordDeclaration {
                         List.of(STATUS),
                         LAST,
                         // an approval time on a row that is still a draft shows up as a difference
-                        of(
-                                """
+                        of("""
                                 SELECT id AS minutes, body, CASE WHEN status = 'DRAFT' AND approved_at IS NOT NULL THEN 'APPROVED' ELSE status END AS status
                                 FROM council_minutes
                                 """),
@@ -186,8 +183,7 @@ class MinutesRecords implements RecordDeclaration {
                                 List.of(MINUTES),
                                 List.of("signsAs", "statement", AUTHOR, "signedAt"),
                                 EACH,
-                                of(
-                                        """
+                                of("""
                                         SELECT s.minutes, m.body, s.signs_as AS "signsAs", s.statement, s.person AS actor, s.signed_at AS "signedAt"
                                         FROM council_minutes_signature s JOIN council_minutes m ON m.id = s.minutes
                                         """))
@@ -198,8 +194,7 @@ class MinutesRecords implements RecordDeclaration {
                         List.of(MINUTES, "signsAs"),
                         List.of("identityCheck", "provider"),
                         COPY,
-                        of(
-                                """
+                        of("""
                                 SELECT s.minutes, m.body, s.signs_as AS "signsAs", s.method AS "identityCheck", s.provider
                                 FROM council_minutes_signature s JOIN council_minutes m ON m.id = s.minutes
                                 """)),
@@ -217,8 +212,7 @@ class MinutesRecords implements RecordDeclaration {
                         List.of(MINUTES),
                         List.copyOf(SignedMinutesVerifier.FIELDS.values()),
                         LAST,
-                        of(
-                                """
+                        of("""
                                 SELECT m.id AS minutes, m.body,
                                   (SELECT encode(sha256(f.content), 'hex') FROM council_minutes_file f
                                    WHERE f.minutes = m.id AND f.language = 'es') AS paper,

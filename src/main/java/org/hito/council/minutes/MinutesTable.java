@@ -24,8 +24,7 @@ public class MinutesTable {
     private static final Rows<Minutes.Signature> SIGNATURE = Rows.of(Minutes.Signature.class);
     private static final Rows<Minutes.Link> LINK = Rows.of(Minutes.Link.class);
 
-    private static final String MINUTES =
-            """
+    private static final String MINUTES = """
             SELECT m.*, c.number AS corrects_number, p.round AS carried_by FROM council_minutes m
             LEFT JOIN council_minutes c ON c.id = m.corrects
             LEFT JOIN council_minutes_point p ON p.minutes = m.id AND p.round IS NOT NULL
@@ -35,8 +34,7 @@ public class MinutesTable {
      * True if {@code :person} held a seat at the time of the session of {@code council_minutes m}, present or not, or
      * attended for a member.
      */
-    static final String OF_TENURE =
-            """
+    static final String OF_TENURE = """
             EXISTS (SELECT 1 FROM council_session_seat t
               WHERE t.session = m.session AND (:person IN (t.holder, t.person) OR position(:person::text IN t.stays) > 0))
             """;
@@ -68,20 +66,15 @@ public class MinutesTable {
 
     /** Returns the body's next number. Concurrent callers wait until this transaction ends. */
     public int nextNumber(UUID body) {
-        return jdbc.sql(
-                        """
+        return jdbc.sql("""
                         INSERT INTO council_minutes_series AS series (body, last) VALUES (?, 1)
                         ON CONFLICT (body) DO UPDATE SET last = series.last + 1 RETURNING last
-                        """)
-                .param(body)
-                .query(Integer.class)
-                .single();
+                        """).param(body).query(Integer.class).single();
     }
 
     public void add(Minutes minutes) {
         Minutes.Link corrects = minutes.corrects();
-        jdbc.sql(
-                        """
+        jdbc.sql("""
                         INSERT INTO council_minutes (id, body, number, session, round, corrects, chair, secretary, about, text, digest,
                           drafted_at, status)
                         VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, 'DRAFT')
@@ -120,8 +113,7 @@ public class MinutesTable {
     }
 
     public void sign(UUID id, Minutes.Signature signature) {
-        jdbc.sql(
-                        """
+        jdbc.sql("""
                         INSERT INTO council_minutes_signature (minutes, signs_as, person, statement, signed_at, method, provider)
                         VALUES (?, ?, ?, ?, ?, ?, ?)
                         """)
@@ -198,8 +190,7 @@ public class MinutesTable {
     }
 
     private Map<UUID, List<Minutes.Signature>> signatures(UUID[] ids) {
-        return grouped(jdbc.sql(
-                        """
+        return grouped(jdbc.sql("""
                         SELECT *, signs_as AS as, signed_at AS at, coalesce(method, 'PASSWORD') AS identity_method, provider AS identity_provider
                         FROM council_minutes_signature WHERE minutes = ANY (?) ORDER BY signed_at, signs_as
                         """)
@@ -261,8 +252,7 @@ public class MinutesTable {
 
     /** The path of the extract of the signed minutes that record a round, if the person is on its initiative's team. */
     public Optional<String> extractPath(UUID round, UUID person) {
-        return jdbc.sql(
-                        """
+        return jdbc.sql("""
                         SELECT '/minutes/' || m.id || '/extracts/' || i.initiative
                         FROM council_round r JOIN council_item i ON i.id = r.item
                         JOIN hito_past.team_today t ON t.initiative = i.initiative AND t.person = :person

@@ -15,7 +15,10 @@ import org.jspecify.annotations.Nullable;
  * @param annex the detailed voting log, which is printed as a separate file
  */
 public record MinutesText(
-        String title, String body, List<Part> parts, @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Part> annex) {
+        String title,
+        String body,
+        List<Part> parts,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Part> annex) {
 
     public MinutesText {
         parts = List.copyOf(parts);
@@ -39,8 +42,12 @@ public record MinutesText(
             List<Fact> facts,
             List<String> sentences,
             @Nullable Table table,
-            @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Integer point,
-            @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Section section) {
+
+            @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable
+            Integer point,
+
+            @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable
+            Section section) {
 
         public Part(
                 int level,

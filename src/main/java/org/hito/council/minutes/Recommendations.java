@@ -15,8 +15,7 @@ import org.springframework.stereotype.Component;
 @Component
 public class Recommendations {
 
-    private static final String POINTS =
-            """
+    private static final String POINTS = """
             SELECT m.id AS minutes, m.number, m.about AS held_at, m.status, p.number AS point, w.title,
                    string_to_array(w.recommendations, chr(10)) AS recommendations,
                    EXISTS (SELECT 1 FROM council_minutes c WHERE c.corrects = m.id) AS corrected
@@ -25,8 +24,7 @@ public class Recommendations {
                           WHERE point = p.id ORDER BY ordinal DESC LIMIT 1) w ON w.recommendations <> ''
             WHERE m.body = :body AND (m.number < :number OR m.number = :number AND p.number > :point) AND %s
             ORDER BY m.number DESC, p.number LIMIT :rows
-            """
-                    .formatted(MinutesList.READABLE);
+            """.formatted(MinutesList.READABLE);
 
     /**
      * The recommendations on one point of a session.

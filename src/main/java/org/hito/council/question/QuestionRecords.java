@@ -50,14 +50,10 @@ class QuestionRecords implements RecordDeclaration {
                         List.of("question"),
                         List.of("text", AskDirector.AT),
                         Match.COPY,
-                        rows.of(
-                                "/rounds/{id}",
-                                "round",
-                                """
+                        rows.of("/rounds/{id}", "round", """
                         SELECT q.id AS question, r.id AS round, i.initiative, i.body, q.%s AS text, q.%s AS "saidAt" FROM council_question q
                           JOIN council_item i ON i.id = q.item JOIN council_round r ON r.item = i.id
-                        """
-                                        .formatted(column, moment)))
+                        """.formatted(column, moment)))
                 .since(AskDirector.AT)
                 .alwaysEntered();
     }

@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
  */
 @Schema(name = "SentText")
 record QuestionTextRequest(
-        @Nullable String text, @JsonAnySetter @Schema(hidden = true) @Nullable Map<String, @Nullable Object> others)
-        implements ExtraKeys {
+        @Nullable String text,
+        @JsonAnySetter @Schema(hidden = true) @Nullable Map<String, @Nullable Object> others) implements ExtraKeys {
 
     private static final int MAX_LENGTH = 2_000;
 

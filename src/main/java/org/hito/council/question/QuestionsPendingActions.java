@@ -13,8 +13,7 @@ import org.springframework.stereotype.Component;
 @Component
 class QuestionsPendingActions implements PendingActions {
 
-    private static final String OPEN =
-            """
+    private static final String OPEN = """
             SELECT r.id AS round, i.title, count(*) AS questions FROM council_question q JOIN council_item i ON i.id = q.item
             JOIN council_round r ON r.item = i.id
               AND (r.status = 'OPEN' OR (r.status = 'HELD' AND r.resumed_at IS NULL)) JOIN initiative_view n ON n.id = i.initiative

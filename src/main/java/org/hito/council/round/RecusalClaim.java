@@ -9,7 +9,12 @@ import org.jspecify.annotations.Nullable;
  *
  * @param ruling null until there is one
  */
-public record RecusalClaim(UUID id, UUID claimedBy, String grounds, Instant at, @Nullable Ruling ruling) {
+public record RecusalClaim(
+        UUID id,
+        UUID claimedBy,
+        String grounds,
+        Instant at,
+        @Nullable Ruling ruling) {
 
     public record Ruling(boolean upheld, UUID by, String reasons, Instant at) {}
 

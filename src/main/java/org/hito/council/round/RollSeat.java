@@ -47,7 +47,10 @@ public record RollSeat(
         @Nullable Occupants today) {
 
     /** Administrators and auditors never vote, so they are left out. */
-    public record Occupants(Position position, @Nullable UUID holder, @Nullable UUID substitute) {}
+    public record Occupants(
+            Position position,
+            @Nullable UUID holder,
+            @Nullable UUID substitute) {}
 
     public record Recusal(RecusalKind kind, @Nullable String grounds, Instant at) {}
 

@@ -120,7 +120,8 @@ public final class Round {
      * @param before the previous, different ballot; null for a first ballot and in a secret vote
      * @param changed false if the same ballot was cast again in the same way
      */
-    public record Cast(RollSeat seat, boolean first, @Nullable Ballot before, boolean changed) {}
+    public record Cast(
+            RollSeat seat, boolean first, @Nullable Ballot before, boolean changed) {}
 
     /** A member with a phone vote to which she has not objected. */
     record PhoneVoter(UUID seat, UUID person, boolean told) {}
@@ -494,8 +495,9 @@ public final class Round {
         Stream<Remark> secret = secretRemarks().stream()
                 .map(it -> new Remark(nobody, null, Objects.requireNonNullElse(it.grounds(), noGrounds), it.steps()));
         Stream<Remark> known = roll.stream()
-                .flatMap(seat -> Stream.ofNullable(seat.counted()).flatMap(ballot -> Stream.ofNullable(ballot.grounds())
-                        .map(it -> new Remark(seat.institution(), ballot.vote(), it, ballot.steps()))));
+                .flatMap(seat -> Stream.ofNullable(seat.counted())
+                        .flatMap(ballot -> Stream.ofNullable(ballot.grounds())
+                                .map(it -> new Remark(seat.institution(), ballot.vote(), it, ballot.steps()))));
         return Stream.concat(secret, known).toList();
     }
 

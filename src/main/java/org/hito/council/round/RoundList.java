@@ -35,8 +35,7 @@ public class RoundList {
     private static final String VISIBLE = "SELECT r.id" + SEEN;
 
     /** The search condition, evaluated round by round. */
-    private static final String FOUND =
-            """
+    private static final String FOUND = """
             (SELECT %s AND concat_ws(' ', i.search_title, (SELECT its.search_text FROM initiative_view its WHERE its.id = i.initiative)) LIKE ALL (:words)
                 AND NOT EXISTS (SELECT 1 FROM council_round l WHERE l.item = r.item AND l.number > r.number) AND %s
               FROM council_item i WHERE i.id = r.item)
@@ -56,7 +55,10 @@ public class RoundList {
     }
 
     /** A null component does not filter. */
-    public record Filter(@Nullable UUID initiative, @Nullable UUID body, @Nullable RoundStatus status) {}
+    public record Filter(
+            @Nullable UUID initiative,
+            @Nullable UUID body,
+            @Nullable RoundStatus status) {}
 
     public PageOf<Round> page(Filter filter, @Nullable String after, int limit) {
         Cursor cursor = Cursor.parse(after, 2);
@@ -81,7 +83,8 @@ public class RoundList {
     }
 
     /** An open round without its roll. */
-    public record Open(UUID id, UUID item, UUID initiative, @Nullable Phase phase, Instant deadline) {}
+    public record Open(
+            UUID id, UUID item, UUID initiative, @Nullable Phase phase, Instant deadline) {}
 
     /** Returns the open rounds of these initiatives. */
     public List<Open> openIn(Collection<UUID> initiatives) {
@@ -147,8 +150,7 @@ public class RoundList {
 
     /** Returns the open rounds on whose roll the person is. Those that lack their vote come first, then by deadline. */
     public List<Round> openTo(UUID person, int limit) {
-        return rounds.all(jdbc.sql(
-                        """
+        return rounds.all(jdbc.sql("""
                         SELECT round FROM council_vote_asked WHERE person = :person
                         ORDER BY missing DESC, deadline, round LIMIT :limit
                         """)

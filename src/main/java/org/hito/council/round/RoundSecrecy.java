@@ -9,8 +9,7 @@ public final class RoundSecrecy {
      * The SQL condition that the ballots of the round {@code r}, on the matter {@code i}, await a decision. Those of a round that
      * was adjourned, lapsed or withdrawn wait until this submission or a later one is decided. Secret ones are destroyed.
      */
-    public static final String UNDECIDED =
-            """
+    public static final String UNDECIDED = """
             (r.status = 'OPEN' OR r.status <> 'CLOSED' AND NOT r.secret
               AND (SELECT count(*) FROM council_ballot WHERE round = r.id) + (SELECT count(*) FROM council_phoned_vote WHERE round = r.id) > 0
               AND NOT EXISTS (SELECT 1 FROM council_item same JOIN council_round decided ON decided.item = same.id

@@ -19,7 +19,11 @@ public class RoundSummaries {
      * @param dispute null unless a counted vote is disputed
      */
     public record Summary(
-            String status, String outcome, @Nullable String tally, @Nullable String dispute, String page) {}
+            String status,
+            String outcome,
+            @Nullable String tally,
+            @Nullable String dispute,
+            String page) {}
 
     private final MessageSource messages;
     private final RoundAccess access;

@@ -39,8 +39,7 @@ public class RoundTable {
     private static final Rows<RecordedVotes> RECORDED = Rows.of(RecordedVotes.class);
     private static final Rows<RollSeat.Recusal> RECUSAL = Rows.of(RollSeat.Recusal.class);
 
-    private static final String ROUNDS =
-            """
+    private static final String ROUNDS = """
             SELECT r.*, r.in_session AS call_in_session, r.second_call AS call_second, r.closed_at AS at, r.ended_by AS by,
               r.adjourned_until AS until, i.id AS item_id, i.body AS item_body, i.type AS item_type, i.subject AS item_subject,
               i.initiative AS item_initiative, i.phase AS item_phase, i.project AS item_project, i.submission AS item_submission,
@@ -48,18 +47,15 @@ public class RoundTable {
               i.submitter AS item_submitter, i.submitted_at AS item_submitted_at, i.supersedes AS item_supersedes,
               i.choice AS item_choice, i.secret AS item_secret, %s AS undecided
             FROM council_round r JOIN council_item i ON i.id = r.item
-            """
-                    .formatted(RoundSecrecy.UNDECIDED);
+            """.formatted(RoundSecrecy.UNDECIDED);
 
-    private static final String SAME_SUBJECT =
-            """
+    private static final String SAME_SUBJECT = """
             JOIN council_item asked ON asked.id = ? AND (i.subject, i.type) = (asked.subject, asked.type)
               AND i.phase IS NOT DISTINCT FROM asked.phase
             """;
 
     /** Looks up the ballot per seat: for a page of rounds, PostgreSQL would otherwise scan all ballots. */
-    private static final String ROLL =
-            """
+    private static final String ROLL = """
             SELECT s.*, s.recusal AS recusal_kind, s.grounds AS recusal_grounds, s.recused_at AS recusal_at,
               b.person AS ballot_person, b.vote AS ballot_vote, b.grounds AS ballot_grounds, b.conditions AS ballot_conditions,
               CASE WHEN stored.vote IS NULL AND (stored.withdrawn_at IS NULL OR s.recusal IS NOT NULL)
@@ -82,8 +78,7 @@ public class RoundTable {
             LEFT JOIN LATERAL (SELECT stored.*) b ON b.vote IS NOT NULL
               LEFT JOIN LATERAL (SELECT * FROM (%s) o WHERE o.id = s.seat AND s.round = ANY (CAST((SELECT :live) AS uuid[])) OFFSET 0) t ON true
             WHERE s.round = ANY (CAST((SELECT :rounds) AS uuid[])) ORDER BY s.round, s.ordinal
-            """
-                    .formatted(Objection.STANDING, BodyTable.VOTERS);
+            """.formatted(Objection.STANDING, BodyTable.VOTERS);
 
     private static final String RECUSED = ItemVisibilitySql.RECUSED + " AS recused";
 
@@ -100,10 +95,12 @@ public class RoundTable {
     }
 
     public Optional<Item> item(UUID id) {
-        return RequestCache.read(new ItemOf(id), () -> jdbc.sql("SELECT * FROM council_item WHERE id = ?")
-                .param(id)
-                .query(ITEM)
-                .optional());
+        return RequestCache.read(
+                new ItemOf(id),
+                () -> jdbc.sql("SELECT * FROM council_item WHERE id = ?")
+                        .param(id)
+                        .query(ITEM)
+                        .optional());
     }
 
     private record ItemOf(UUID id) {}
@@ -228,11 +225,12 @@ public class RoundTable {
 
     /** The matters in whose subject this person has a conflict of interest today. */
     List<Conflict> conflictsOf(UUID person) {
-        return RequestCache.read(new ConflictsOf(person), () -> jdbc.sql(
-                        "SELECT item, type, subject FROM hito_past.conflict_today WHERE person = ?")
-                .param(person)
-                .query(Rows.of(Conflict.class))
-                .list());
+        return RequestCache.read(
+                new ConflictsOf(person),
+                () -> jdbc.sql("SELECT item, type, subject FROM hito_past.conflict_today WHERE person = ?")
+                        .param(person)
+                        .query(Rows.of(Conflict.class))
+                        .list());
     }
 
     /** The rounds on all submissions of a matter's subject, newest first. */
@@ -247,8 +245,9 @@ public class RoundTable {
 
     /** Whether the person convened, or is secretary of, a session that has or had the matter on its agenda. */
     boolean organisesSessionOn(UUID item, UUID person) {
-        return RequestCache.read(new OrganiserKey(item, person), () -> organiserRows(List.of(item), person).stream()
-                        .findFirst())
+        return RequestCache.read(
+                        new OrganiserKey(item, person),
+                        () -> organiserRows(List.of(item), person).stream().findFirst())
                 .map(OrganiserRow::kept)
                 .orElse(false);
     }
@@ -272,8 +271,7 @@ public class RoundTable {
     }
 
     boolean areAbout(UUID project, Set<UUID> bodies) {
-        return jdbc.sql(
-                        """
+        return jdbc.sql("""
                         SELECT EXISTS (SELECT 1 FROM council_round r JOIN council_item i ON i.id = r.item
                                        WHERE i.project = :project AND i.body = ANY (:bodies))
                         """)
@@ -304,14 +302,10 @@ public class RoundTable {
 
     /** The open rounds of an initiative. */
     public List<UUID> openOf(UUID initiative) {
-        return jdbc.sql(
-                        """
+        return jdbc.sql("""
                         SELECT r.id FROM council_round r JOIN council_item i ON i.id = r.item
                         WHERE i.initiative = ? AND r.status = 'OPEN' ORDER BY r.id
-                        """)
-                .param(initiative)
-                .query(UUID.class)
-                .list();
+                        """).param(initiative).query(UUID.class).list();
     }
 
     /** Returns all matters about an initiative, postponed ones included. */
@@ -369,7 +363,8 @@ public class RoundTable {
         }
     }
 
-    private record RecordedVotes(@Nullable List<Objection> objections, @Nullable List<Round.PhoneVoter> phoneVoters) {
+    private record RecordedVotes(
+            @Nullable List<Objection> objections, @Nullable List<Round.PhoneVoter> phoneVoters) {
 
         void addTo(Round round) {
             Objects.requireNonNullElse(objections, List.<Objection>of()).forEach(round::add);

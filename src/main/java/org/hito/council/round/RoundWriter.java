@@ -136,15 +136,10 @@ public class RoundWriter {
 
     /** Stores a secret ballot. Only the seat and the voter are stored in clear text; changing the vote leaves no trace. */
     public void putInSecret(Round round, RollSeat seat, BallotContent ballotContent, Instant now) {
-        jdbc.update(
-                """
+        jdbc.update("""
                 INSERT INTO council_ballot (round, seat, person, conditions, cast_at) VALUES (?, ?, ?, '[]', ?)
                 ON CONFLICT (round, seat) DO NOTHING
-                """,
-                round.id(),
-                seat.seat(),
-                seat.voter(),
-                Timestamp.from(now));
+                """, round.id(), seat.seat(), seat.voter(), Timestamp.from(now));
         sealed.put(round.id(), seat.seat(), json.writeValueAsString(ballotContent));
     }
 
@@ -183,13 +178,10 @@ public class RoundWriter {
         round.roll().stream()
                 .filter(it -> person.equals(it.substitute()) && !it.votedBySubstitute())
                 .forEach(it -> round.replaceSeat(it.withoutSubstitute()));
-        jdbc.update(
-                """
+        jdbc.update("""
                 UPDATE council_round_seat s SET substitute = NULL WHERE round = ? AND substitute = ?
                   AND NOT EXISTS (SELECT 1 FROM council_ballot b WHERE b.round = s.round AND b.seat = s.seat AND b.person = s.substitute)
-                """,
-                round.id(),
-                person);
+                """, round.id(), person);
     }
 
     public void reassignSeat(Round round, RollSeat seat) {

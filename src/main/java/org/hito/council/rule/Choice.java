@@ -15,7 +15,12 @@ import org.jspecify.annotations.Nullable;
  * @param places how many are chosen, and how many a ballot may mark
  * @param chairFrom the winner's first day as chair of the body, or null if this is not an election of the chair
  */
-public record Choice(List<Option> options, int places, WinningRule by, TieBreak tie, @Nullable LocalDate chairFrom) {
+public record Choice(
+        List<Option> options,
+        int places,
+        WinningRule by,
+        TieBreak tie,
+        @Nullable LocalDate chairFrom) {
 
     public static final int MOST_OPTIONS = 30;
 
@@ -27,7 +32,9 @@ public record Choice(List<Option> options, int places, WinningRule by, TieBreak 
             String name,
             @Nullable String note,
             @Nullable UUID seat,
-            @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable UUID person) {}
+
+            @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable
+            UUID person) {}
 
     public Choice {
         options = List.copyOf(options);

@@ -9,7 +9,12 @@ import org.jspecify.annotations.Nullable;
  * @param attending recorded as present for the matter; a seat that has voted counts as present anyway
  * @param vote the seat's vote, null until it is cast
  */
-public record SeatVoteState(boolean chair, boolean filled, boolean recused, boolean attending, @Nullable Vote vote) {
+public record SeatVoteState(
+        boolean chair,
+        boolean filled,
+        boolean recused,
+        boolean attending,
+        @Nullable Vote vote) {
 
     /** A seat of a written vote. */
     public SeatVoteState(boolean chair, boolean filled, boolean recused, @Nullable Vote vote) {

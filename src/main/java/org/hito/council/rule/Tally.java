@@ -42,7 +42,11 @@ public record Tally(
      * @param by the vote that leads there: the outcome's own, a rejection that blocks an approval, or null if the outcome is
      *     possible but no single kind of vote settles it
      */
-    public record Prospect(Outcome outcome, boolean possible, int needed, @Nullable Vote by) {}
+    public record Prospect(
+            Outcome outcome,
+            boolean possible,
+            int needed,
+            @Nullable Vote by) {}
 
     /** The sentences of a round that closes with this count. */
     public List<RuleMessage> verdict() {

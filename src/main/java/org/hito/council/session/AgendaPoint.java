@@ -40,7 +40,12 @@ public record AgendaPoint(
      * @param presenter who presents it, or null
      * @param minutes its planned duration, or null
      */
-    public record Slot(int place, boolean heard, boolean last, @Nullable String presenter, @Nullable Integer minutes) {}
+    public record Slot(
+            int place,
+            boolean heard,
+            boolean last,
+            @Nullable String presenter,
+            @Nullable Integer minutes) {}
 
     /** An agenda item with a vote, whose position equals its number. */
     public AgendaPoint(

@@ -17,8 +17,7 @@ import org.springframework.stereotype.Component;
 @Component
 class ServedBodies {
 
-    private static final String SERVED =
-            """
+    private static final String SERVED = """
             SELECT b.id, true AS active FROM council_body b
             WHERE :secretary AND b.kind <> 'ADVISORY_COUNCIL' AND EXISTS (
                 SELECT 1 FROM initiative_view i
@@ -55,10 +54,12 @@ class ServedBodies {
         if (person.service() || (!secretary && !person.has(Role.DIRECTOR) && !person.has(Role.PROFESSIONAL))) {
             return List.of();
         }
-        return RequestCache.read(new ServedBy(person.id()), () -> jdbc.sql(SERVED)
-                .param("secretary", secretary)
-                .param("person", person.id())
-                .query(Served.class)
-                .list());
+        return RequestCache.read(
+                new ServedBy(person.id()),
+                () -> jdbc.sql(SERVED)
+                        .param("secretary", secretary)
+                        .param("person", person.id())
+                        .query(Served.class)
+                        .list());
     }
 }

@@ -22,8 +22,7 @@ import org.springframework.stereotype.Component;
 public class SessionList {
 
     /** The SQL condition that the current user may see {@code council_session s}; {@link #bind} sets its parameters. */
-    public static final String SEEN =
-            """
+    public static final String SEEN = """
             (:everything OR s.body = ANY (:bodies) OR (s.secretary = :person AND s.secretary_left IS NOT TRUE)
               OR EXISTS (SELECT 1 FROM council_session_seat t WHERE t.session = s.id AND :person IN (t.holder, t.substitute)))
             """;

@@ -14,7 +14,11 @@ import org.jspecify.annotations.Nullable;
  * @param correction the corrected attendance; null for a statement
  */
 public record SessionRemark(
-        UUID by, Instant at, String text, @Nullable UUID member, @Nullable AttendanceChoice correction) {
+        UUID by,
+        Instant at,
+        String text,
+        @Nullable UUID member,
+        @Nullable AttendanceChoice correction) {
 
     /** Whose statement it is. */
     public UUID speaker() {

@@ -62,15 +62,11 @@ public class SessionTable {
     }
 
     List<UUID> secretariesOf(UUID body) {
-        return jdbc.sql(
-                        """
+        return jdbc.sql("""
                         SELECT DISTINCT t.person FROM initiative_view i
                         JOIN hito_past.team_today t ON t.initiative = i.id AND t.role = 'SECRETARY'
                         WHERE i.body = ? ORDER BY t.person
-                        """)
-                .param(body)
-                .query(UUID.class)
-                .list();
+                        """).param(body).query(UUID.class).list();
     }
 
     public List<Session> lockOpenOf(UUID body) {
@@ -97,11 +93,12 @@ public class SessionTable {
     }
 
     boolean hasSecretaryLeft(UUID session) {
-        return RequestCache.read(new SecretaryLeft(session), () -> jdbc.sql(
-                        "SELECT EXISTS (SELECT 1 FROM council_session WHERE id = ? AND secretary_left)")
-                .param(session)
-                .query(Boolean.class)
-                .single());
+        return RequestCache.read(
+                new SecretaryLeft(session),
+                () -> jdbc.sql("SELECT EXISTS (SELECT 1 FROM council_session WHERE id = ? AND secretary_left)")
+                        .param(session)
+                        .query(Boolean.class)
+                        .single());
     }
 
     private record SecretaryLeft(UUID session) {}

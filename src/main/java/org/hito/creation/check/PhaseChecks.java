@@ -44,8 +44,7 @@ public class PhaseChecks {
     }
 
     private void save(UUID initiative, Phase phase, int round, PhaseCheck check, String finding, Object inputs) {
-        jdbc.sql(
-                        """
+        jdbc.sql("""
                         INSERT INTO creation_check (initiative, phase, round, kind, finding) VALUES (?, ?, ?, ?, ?)
                         ON CONFLICT (initiative, phase, round, kind) DO UPDATE SET finding = excluded.finding
                         """)
@@ -79,8 +78,7 @@ public class PhaseChecks {
 
     /** The gaps of the last submission that was checked, up to this one. Empty if the phase was never checked. */
     public Optional<CheckedGaps> lastGaps(UUID initiative, Phase phase, int upToRound) {
-        var found = jdbc.sql(
-                        """
+        var found = jdbc.sql("""
                         SELECT round, finding FROM creation_check WHERE initiative = ? AND phase = ? AND round <= ?
                         ORDER BY round DESC, kind
                         """)

@@ -11,7 +11,12 @@ import org.jspecify.annotations.Nullable;
  * @param step the form of the step that answers it, which may belong to an earlier phase that is still open
  * @param url another page on which it can be met
  */
-public record Requirement(String text, List<String> figures, State state, @Nullable String step, @Nullable String url) {
+public record Requirement(
+        String text,
+        List<String> figures,
+        State state,
+        @Nullable String step,
+        @Nullable String url) {
 
     public enum State {
         MET,

@@ -31,12 +31,14 @@ public class AddTeamMember
 
     /** @param person the username of an account that has that role */
     public record NewTeamMember(
-            @Schema(requiredMode = RequiredMode.REQUIRED) @Nullable String person,
+            @Schema(requiredMode = RequiredMode.REQUIRED) @Nullable
+            String person,
+
             @Schema(
-                            requiredMode = RequiredMode.REQUIRED,
-                            allowableValues = {"PROFESSIONAL", "SECRETARY"})
-                    @Nullable
-                    String role) {}
+                    requiredMode = RequiredMode.REQUIRED,
+                    allowableValues = {"PROFESSIONAL", "SECRETARY"})
+            @Nullable
+            String role) {}
 
     private final DirectorChangeAccess directorChangeAccess;
     private final TeamRoster roster;

@@ -10,4 +10,5 @@ import org.jspecify.annotations.Nullable;
  * @param person username
  * @param until the last day of an acting director; null for a successor
  */
-record NameDirectorForm(DirectorChangeKind kind, String person, @Nullable LocalDate until, String grounds) {}
+record NameDirectorForm(
+        DirectorChangeKind kind, String person, @Nullable LocalDate until, String grounds) {}

@@ -110,7 +110,8 @@ public class RemoveTeamMember
     }
 
     private Optional<UUID> member(List<Team.Member> members, String username) {
-        return people.findByUsername(username).map(PersonView::id).filter(id -> members.stream()
-                .anyMatch(it -> it.person().equals(id)));
+        return people.findByUsername(username)
+                .map(PersonView::id)
+                .filter(id -> members.stream().anyMatch(it -> it.person().equals(id)));
     }
 }

@@ -92,20 +92,24 @@ public class DossierContent {
                 .put("activityName", initiative.activityName());
         content.put("phase", phase.name()).put("round", round);
         if (phase == Phase.MOBILISATION) {
-            registrations.of(initiative.id()).ifPresent(storedRegistration -> content.putObject("registration")
-                    .put("deployment", storedRegistration.deployment())
-                    .put("formVersion", storedRegistration.formVersion())
-                    .put(
-                            "author",
-                            Objects.requireNonNullElseGet(
-                                            storedRegistration.correctedBy(), () -> directorChanges.first(initiative))
-                                    .toString())
-                    .put(
-                            "at",
-                            Objects.requireNonNullElse(storedRegistration.correctedAt(), initiative.registeredAt())
-                                    .toString())
-                    .put("earlierVersions", storedRegistration.corrections())
-                    .set("data", storedRegistration.data()));
+            registrations
+                    .of(initiative.id())
+                    .ifPresent(storedRegistration -> content.putObject("registration")
+                            .put("deployment", storedRegistration.deployment())
+                            .put("formVersion", storedRegistration.formVersion())
+                            .put(
+                                    "author",
+                                    Objects.requireNonNullElseGet(
+                                                    storedRegistration.correctedBy(),
+                                                    () -> directorChanges.first(initiative))
+                                            .toString())
+                            .put(
+                                    "at",
+                                    Objects.requireNonNullElse(
+                                                    storedRegistration.correctedAt(), initiative.registeredAt())
+                                            .toString())
+                            .put("earlierVersions", storedRegistration.corrections())
+                            .set("data", storedRegistration.data()));
         }
         ArrayNode entries = content.putArray("entries");
         List<FormEntry> all = dossiers.entries(initiative.id(), phase);

@@ -29,14 +29,10 @@ class DossierLiveTable implements RecordDeclaration {
     }
 
     private LiveTable table() {
-        return LiveTable.of(
-                        "dossier-forms",
-                        """
+        return LiveTable.of("dossier-forms", """
                         (SELECT *, upper(substring(coalesce(part_of, process) from '^phase-(.*)')) AS phase FROM inbox_entry_view) it
-                        """,
-                        "/initiatives/{it.initiative}/dossier?phase={it.phase}#{it.form}")
-                .where(
-                        """
+                        """, "/initiatives/{it.initiative}/dossier?phase={it.phase}#{it.form}")
+                .where("""
                         it.phase IN ('MOBILISATION', 'STRATEGY', 'STRUCTURING', 'IMPLEMENTATION') AND it.id = (
                           SELECT e.id FROM inbox_entry_view e WHERE e.initiative = it.initiative AND e.form = it.form
                             AND coalesce(e.part_of, e.process) = coalesce(it.part_of, it.process) ORDER BY e.at DESC, e.id LIMIT 1)

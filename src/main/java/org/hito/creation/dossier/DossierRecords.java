@@ -33,15 +33,13 @@ class DossierRecords implements RecordDeclaration {
     private static final String ANSWERS = "SELECT data FROM inbox_entry WHERE initiative = CAST(:id AS uuid)";
 
     /** The current answers of the requested phase, and its dossiers as they were submitted. */
-    private static final String OF_PHASE =
-            """
+    private static final String OF_PHASE = """
             SELECT data FROM inbox_entry WHERE initiative = CAST(:id AS uuid) AND business_key = :id
               AND (:phase = '' OR process = 'phase-' || lower(:phase) OR process NOT LIKE 'phase-%')
             UNION ALL SELECT content FROM creation_dossier WHERE initiative = CAST(:id AS uuid) AND upper(:phase) IN ('', phase)
             """;
 
-    private static final String PLACES =
-            """
+    private static final String PLACES = """
             SELECT 2, '/initiatives/' || :id || '/dossier'
               || coalesce('?phase=' || upper(substring(coalesce(part_of, process) from '^phase-(mobilisation|strategy|structuring|implementation)$')), ''), data
             FROM inbox_entry WHERE initiative = :id AND business_key = CAST(:id AS text)
@@ -72,14 +70,10 @@ class DossierRecords implements RecordDeclaration {
 
     private Optional<DisplayedRecords> summary(String page) {
         return ROUND.thing(page)
-                .flatMap(round -> jdbc.sql(
-                                """
+                .flatMap(round -> jdbc.sql("""
                                 SELECT d.initiative, d.phase FROM creation_dossier d JOIN council_round r ON r.item = d.item
                                 WHERE r.id = ? LIMIT 1
-                                """)
-                        .param(round)
-                        .query(Voted.class)
-                        .optional())
+                                """).param(round).query(Voted.class).optional())
                 .map(it -> new DisplayedRecords(
                         AuditStream.initiative(it.initiative), Set.of("answer", DOSSIER), differs -> of(it, differs)));
     }

@@ -172,7 +172,11 @@ public record DossierView(
 
     /** @param steps the steps that the remark names */
     public record Remark(
-            int number, String institution, String remark, @Nullable String answer, List<NamedStep> steps) {}
+            int number,
+            String institution,
+            String remark,
+            @Nullable String answer,
+            List<NamedStep> steps) {}
 
     /** One point of a chart: its label, its value, and the value as text. */
     public record Point(String label, String value, String text) {}
@@ -183,5 +187,9 @@ public record DossierView(
      * @param radar ratings of 0 to 3
      * @param bars amounts
      */
-    public record Picture(String title, List<Point> radar, List<Point> bars, @Nullable ClusterMap map) {}
+    public record Picture(
+            String title,
+            List<Point> radar,
+            List<Point> bars,
+            @Nullable ClusterMap map) {}
 }

@@ -32,8 +32,7 @@ public class FrozenDossiers implements FrozenFileReferences {
     }
 
     public void freeze(FrozenDossier dossier) {
-        jdbc.sql(
-                        """
+        jdbc.sql("""
                         INSERT INTO creation_dossier (id, initiative, phase, round, item, content, sha256, at)
                         VALUES (?, ?, ?, ?, ?, ?, ?, ?)
                         """)
@@ -51,26 +50,23 @@ public class FrozenDossiers implements FrozenFileReferences {
 
     /** All submissions of an initiative, oldest first. */
     public List<FrozenDossier> of(UUID initiative) {
-        return RequestCache.read(new SubmittedBy(initiative), () -> jdbc.sql(
-                        "SELECT * FROM creation_dossier WHERE initiative = ? ORDER BY at, id")
-                .param(initiative)
-                .query(ROW)
-                .list());
+        return RequestCache.read(
+                new SubmittedBy(initiative),
+                () -> jdbc.sql("SELECT * FROM creation_dossier WHERE initiative = ? ORDER BY at, id")
+                        .param(initiative)
+                        .query(ROW)
+                        .list());
     }
 
     private record SubmittedBy(UUID initiative) {}
 
     /** All ids in the submitted dossiers of an initiative, which include those of their files. */
     Set<String> ids(UUID initiative) {
-        return jdbc.sql(
-                        """
+        return jdbc.sql("""
                         SELECT DISTINCT found[1]
                         FROM creation_dossier d, regexp_matches(d.content, '[0-9a-f]{8}-[0-9a-f-]{27}', 'g') AS found
                         WHERE d.initiative = ?
-                        """)
-                .param(initiative)
-                .query(String.class)
-                .set();
+                        """).param(initiative).query(String.class).set();
     }
 
     /** Whether a submitted dossier refers to the document. */
@@ -84,8 +80,7 @@ public class FrozenDossiers implements FrozenFileReferences {
 
     @Override
     public boolean contain(DocumentView document, Instant until) {
-        return jdbc.sql(
-                        """
+        return jdbc.sql("""
                         SELECT EXISTS (SELECT 1 FROM creation_dossier
                           WHERE initiative = ? AND strpos(content, ?) > 0 AND at <= ?)
                         """)
@@ -105,8 +100,7 @@ public class FrozenDossiers implements FrozenFileReferences {
     public Optional<FrozenDossier> lastDecided(UUID initiative, Phase phase, int beforeRound) {
         return beforeRound <= 1
                 ? Optional.empty()
-                : jdbc.sql(
-                                """
+                : jdbc.sql("""
 SELECT * FROM creation_dossier d WHERE initiative = ? AND phase = ? AND round < ?
   AND EXISTS (SELECT 1 FROM council_round_view r WHERE r.item = d.item AND r.outcome IS NOT NULL)
 ORDER BY round DESC LIMIT 1
@@ -143,14 +137,10 @@ ORDER BY round DESC LIMIT 1
     /** Returns the form versions used in these dossiers, as audit entries name them: {@code record-commitments:3}. */
     public List<String> forms(Collection<UUID> ids) {
         // in the canonical JSON, form and version are adjacent
-        return jdbc.sql(
-                        """
+        return jdbc.sql("""
                         SELECT DISTINCT step[1] || ':' || step[2] FROM creation_dossier,
                           regexp_matches(content, '"form":"([a-z0-9-]+)","formVersion":([0-9]+)', 'g') AS step WHERE id = ANY (?)
-                        """)
-                .param(ids.toArray(UUID[]::new))
-                .query(String.class)
-                .list();
+                        """).param(ids.toArray(UUID[]::new)).query(String.class).list();
     }
 
     /** Returns the dossier that was submitted with a matter. */

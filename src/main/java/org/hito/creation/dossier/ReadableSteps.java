@@ -27,7 +27,11 @@ public class ReadableSteps {
      * @param revised set if they come from an approved revision of the strategy
      */
     public record Step(
-            String form, String deployment, @Nullable Phase phase, ObjectNode data, @Nullable RevisedStep revised) {
+            String form,
+            String deployment,
+            @Nullable Phase phase,
+            ObjectNode data,
+            @Nullable RevisedStep revised) {
 
         Step(String form, String deployment, @Nullable Phase phase, ObjectNode data) {
             this(form, deployment, phase, data, null);

@@ -152,8 +152,9 @@ public class ContinuePhase implements FormCommand<InitiativeImportContext, Initi
         InitiativeImport initiativeImport = subject.arrival();
         UUID id = initiatives.locked(initiativeImport.initiative()).id();
         LocalDate arrivedOn = calendar.dayOf(initiativeImport.broughtAt());
-        Study study =
-                input.validate(Study.class, answers -> answers
+        Study study = input.validate(
+                Study.class,
+                answers -> answers
                         .day("finishedOn")
                         .filter(arrivedOn::isBefore)
                         .map(it -> FieldError.notAfter("finishedOn", arrivedOn))

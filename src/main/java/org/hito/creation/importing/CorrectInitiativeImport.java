@@ -114,9 +114,11 @@ public class CorrectInitiativeImport
         InitiativeImport initiativeImport = subject.arrival();
         ObjectNode data = json.createObjectNode();
         data.put(PHASE, Standing.of(initiativeImport.phase()).name());
-        initiativeImport.passed().stream().filter(it -> !it.undocumented()).forEach(it -> data.put(
-                        "decided" + it.phase().milestone(), it.day().toString())
-                .put("decidedBy" + it.phase().milestone(), it.decidedBy()));
+        initiativeImport.passed().stream()
+                .filter(it -> !it.undocumented())
+                .forEach(it -> data.put(
+                                "decided" + it.phase().milestone(), it.day().toString())
+                        .put("decidedBy" + it.phase().milestone(), it.decidedBy()));
         if (initiativeImport.undocumented()) {
             data.put("undocumented", true);
         } else if (initiative.launchedOn() != null) {

@@ -22,8 +22,7 @@ class EarlierDecisionFiles implements FrozenFileReferences {
 
     @Override
     public boolean contain(DocumentView document, Instant until) {
-        return jdbc.sql(
-                        """
+        return jdbc.sql("""
                         SELECT EXISTS (SELECT 1 FROM creation_arrival_milestone m JOIN creation_arrival a USING (initiative)
                           JOIN council_item_view i ON i.id = a.item
                           WHERE a.initiative = ? AND ? = ANY (m.files) AND i.submitted_at <= ?)

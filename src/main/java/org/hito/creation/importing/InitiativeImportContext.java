@@ -14,7 +14,8 @@ import org.springframework.stereotype.Component;
  *
  * @param recorded null if the initiative began in Hito
  */
-public record InitiativeImportContext(Initiative initiative, @Nullable InitiativeImport recorded) {
+public record InitiativeImportContext(
+        Initiative initiative, @Nullable InitiativeImport recorded) {
 
     /** Throws {@link InitiativeNotImported} if the initiative began here. */
     public InitiativeImport arrival() {

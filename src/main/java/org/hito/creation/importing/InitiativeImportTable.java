@@ -22,8 +22,7 @@ public class InitiativeImportTable {
 
     private static final Rows<InitiativeImport> ROW = Rows.of(InitiativeImport.class);
 
-    private static final String SELECT =
-            """
+    private static final String SELECT = """
             SELECT a.*, (SELECT coalesce(json_agg(json_build_object('phase', m.phase, 'day', m.day, 'decidedBy', m.decided_by,
                 'minutes', m.minutes, 'files', m.files, 'undocumented', m.undocumented IS TRUE) ORDER BY array_position(o.phases, m.phase)), '[]')
               FROM creation_arrival_milestone m WHERE m.initiative = a.initiative
@@ -59,8 +58,7 @@ public class InitiativeImportTable {
     }
 
     void add(UUID initiative, @Nullable Phase phase, UUID by, Instant at) {
-        jdbc.sql(
-                        """
+        jdbc.sql("""
                         INSERT INTO creation_arrival (initiative, phase, brought_by, brought_at, confirmation)
                         VALUES (:initiative, :phase, :by, :at, 'OPEN')
                         """)
@@ -73,8 +71,7 @@ public class InitiativeImportTable {
 
     /** Stores or replaces how a milestone was decided. */
     void saveMilestone(UUID initiative, PassedMilestone it) {
-        jdbc.sql(
-                        """
+        jdbc.sql("""
                         INSERT INTO creation_arrival_milestone (initiative, phase, day, decided_by, minutes, files, undocumented)
                         VALUES (:initiative, :phase, :day, :by, :minutes, :files, :undocumented)
                         ON CONFLICT (initiative, phase) DO UPDATE
@@ -92,8 +89,7 @@ public class InitiativeImportTable {
 
     /** Corrects the date and decider of a milestone; its minutes are unchanged. */
     void correct(UUID initiative, PassedMilestone it) {
-        jdbc.sql(
-                        """
+        jdbc.sql("""
                         INSERT INTO creation_arrival_milestone (initiative, phase, day, decided_by, undocumented) VALUES (?, ?, ?, ?, ?)
                         ON CONFLICT (initiative, phase) DO UPDATE
                         SET day = excluded.day, decided_by = excluded.decided_by, undocumented = excluded.undocumented

@@ -125,8 +125,7 @@ class MilestoneRecords implements RecordDeclaration {
                         List.of(MILESTONE),
                         List.of("outcome"),
                         Match.LAST,
-                        of(
-                                """
+                        of("""
                                 SELECT initiative, phase, CASE WHEN brought_in THEN 'BROUGHT_IN' WHEN status = 'HELD' THEN 'SUBMITTED'
                                   WHEN status <> 'PENDING' THEN status END AS outcome FROM initiative_milestone
                                 """),
@@ -139,8 +138,7 @@ class MilestoneRecords implements RecordDeclaration {
                                 List.of(MILESTONE),
                                 List.of("decidedAt"),
                                 Match.COPY,
-                                of(
-                                        """
+                                of("""
                                         SELECT initiative, phase, decided AS "decidedAt" FROM initiative_milestone WHERE NOT brought_in
                                         """),
                                 // a resubmitted milestone has no decision time until it is decided again
@@ -158,8 +156,7 @@ class MilestoneRecords implements RecordDeclaration {
                                 List.of(MILESTONE),
                                 List.of("round"),
                                 Match.COPY,
-                                of(
-                                        """
+                                of("""
                                         SELECT initiative, phase, nullif(round, 0) AS round FROM initiative_milestone WHERE NOT brought_in
                                         """))
                         .since("round")
@@ -171,10 +168,7 @@ class MilestoneRecords implements RecordDeclaration {
                                 List.of("round"),
                                 List.of(STATUS),
                                 Match.COPY,
-                                rows.of(
-                                        "/initiatives/{id}",
-                                        "initiative",
-                                        """
+                                rows.of("/initiatives/{id}", "initiative", """
                                         SELECT DISTINCT ON (d.initiative, d.phase) r.id AS round, d.initiative, (m.status = 'HELD')::text AS status
                                         FROM initiative_milestone m JOIN initiative i ON i.id = m.initiative AND i.status <> 'CLOSED'
                                           JOIN creation_dossier d ON d.initiative = m.initiative AND d.phase = m.phase
@@ -190,14 +184,11 @@ class MilestoneRecords implements RecordDeclaration {
                                 List.of(MILESTONE, "round"),
                                 List.of(REMARKS),
                                 Match.COPY,
-                                of(
-                                        "/initiatives/{id}/dossier",
-                                        """
+                                of("/initiatives/{id}/dossier", """
                                         SELECT d.initiative, d.phase, d.round, (SELECT %s FROM creation_remark r
                                           WHERE r.initiative = d.initiative AND r.phase = d.phase AND r.round = d.round) AS remarks
                                         FROM creation_dossier d
-                                        """
-                                                .formatted(Remarks.FINGERPRINT)))
+                                        """.formatted(Remarks.FINGERPRINT)))
                         .since(REMARKS),
                 new Comparison(
                                 MILESTONE,
@@ -208,8 +199,7 @@ class MilestoneRecords implements RecordDeclaration {
                                 List.of("check", "phase", "round"),
                                 List.of("met", "sha256"),
                                 Match.LAST,
-                                of(
-                                        """
+                                of("""
                                         SELECT initiative, phase, round, kind AS "check", finding LIKE '%"met":true%' AS met,
                                           encode(sha256(convert_to(finding, 'UTF8')), 'hex') AS sha256
                                         FROM creation_check
@@ -226,13 +216,7 @@ class MilestoneRecords implements RecordDeclaration {
                         .since(PLANNED),
                 // every change is compared, because a forged one would hide the original plan
                 new Comparison(
-                        MILESTONE,
-                        PLANNED_ANEW,
-                        List.of(MILESTONE),
-                        List.of(PLANNED, AUTHOR),
-                        Match.EACH,
-                        of(
-                                """
+                        MILESTONE, PLANNED_ANEW, List.of(MILESTONE), List.of(PLANNED, AUTHOR), Match.EACH, of("""
                                 SELECT initiative, phase, day_after AS planned, person AS actor FROM initiative_plan_change ORDER BY id
                                 """)),
                 // the original plan: for a changed date, the value before the first change
@@ -242,15 +226,11 @@ class MilestoneRecords implements RecordDeclaration {
                                 List.of(),
                                 List.of(PLANNED),
                                 Match.COPY,
-                                rows.of(
-                                        "/initiatives/{id}",
-                                        "initiative",
-                                        """
+                                rows.of("/initiatives/{id}", "initiative", """
                                 SELECT initiative, jsonb_agg(coalesce((SELECT c.day_before FROM initiative_plan_change c
                                     WHERE c.initiative = m.initiative AND c.phase = m.phase ORDER BY c.id LIMIT 1), planned) ORDER BY position)
                                   AS "planned:json" FROM initiative_milestone m
-                                """
-                                                + PLANNED_HERE + " GROUP BY initiative"))
+                                """ + PLANNED_HERE + " GROUP BY initiative"))
                         .since(PLANNED),
                 new Comparison(
                         MILESTONE,
@@ -260,8 +240,7 @@ class MilestoneRecords implements RecordDeclaration {
                         List.of(MILESTONE),
                         List.of("decided", "decidedBy"),
                         Match.COPY,
-                        of(
-                                """
+                        of("""
                                 SELECT initiative, phase, day AS decided, decided_by AS "decidedBy" FROM creation_arrival_milestone
                                 """)),
                 new Comparison(
@@ -270,9 +249,7 @@ class MilestoneRecords implements RecordDeclaration {
                                 List.of(MILESTONE, "round"),
                                 List.of("sha256", "item", "submittedAt"),
                                 Match.EACH,
-                                of(
-                                        "/initiatives/{id}/dossier",
-                                        """
+                                of("/initiatives/{id}/dossier", """
                                         SELECT initiative, phase, round, item,
                                           (SELECT concat_ws(' ', it, nullif(d.sha256, it)) FROM encode(sha256(convert_to(d.content, 'UTF8')), 'hex') it) AS sha256,
                                           at AS "submittedAt"

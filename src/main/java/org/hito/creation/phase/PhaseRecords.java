@@ -104,8 +104,7 @@ class PhaseRecords implements RecordDeclaration {
                         List.of(),
                         List.of("milestones"),
                         Match.LAST,
-                        of(
-                                """
+                        of("""
                                 SELECT id AS initiative, (SELECT coalesce(jsonb_agg(phase ORDER BY position), '[]') FROM initiative_milestone m
                                   WHERE m.initiative = i.id) AS "milestones:json"
                                 FROM initiative i
@@ -123,8 +122,7 @@ class PhaseRecords implements RecordDeclaration {
                                 List.of(),
                                 List.of("phase"),
                                 Match.LAST,
-                                of(
-                                        """
+                                of("""
                                 SELECT id AS initiative, CASE WHEN 'CLOSED' IN (status, status_before_hold) THEN 'CLOSED'
                                   WHEN 'OPERATING' IN (status, status_before_hold) AND (phase IS NULL OR EXISTS (SELECT 1 FROM initiative_milestone m
                                     WHERE m.initiative = i.id AND m.phase = 'IMPLEMENTATION' AND m.status NOT LIKE 'APPROVED%'))
@@ -168,8 +166,7 @@ class PhaseRecords implements RecordDeclaration {
                                 List.of(),
                                 List.of(STATUS, "heldAt"),
                                 Match.EACH,
-                                of(
-                                        """
+                                of("""
                                         SELECT initiative, 'ON_HOLD' AS status, since AS "heldAt" FROM creation_hold ORDER BY initiative, since
                                         """),
                                 (event, value) -> event.equals(value) ? "ON_HOLD" : value)
@@ -216,10 +213,7 @@ class PhaseRecords implements RecordDeclaration {
                                 List.of(),
                                 List.of("corrections", "correctedAt", AUTHOR),
                                 Match.COPY,
-                                rows.of(
-                                        "/initiatives/{id}/dossier",
-                                        INITIATIVE,
-                                        """
+                                rows.of("/initiatives/{id}/dossier", INITIATIVE, """
                                         SELECT initiative, nullif(corrections, 0) AS corrections, corrected_at AS "correctedAt", corrected_by AS actor
                                         FROM creation_registration
                                         """))
@@ -234,8 +228,7 @@ class PhaseRecords implements RecordDeclaration {
                                 List.of(),
                                 DESCRIBED,
                                 Match.COPY,
-                                of(
-                                        """
+                                of("""
                                         SELECT id AS initiative, territory, economic_activity AS "economicActivity", activity_name AS "activityName"
                                         FROM initiative
                                         """),
@@ -292,8 +285,7 @@ class PhaseRecords implements RecordDeclaration {
                         List.of(),
                         List.of("date"),
                         Match.COPY,
-                        of(
-                                """
+                        of("""
                                 SELECT id AS initiative, launched_on AS date FROM initiative i
                                 WHERE NOT EXISTS (SELECT 1 FROM creation_arrival a WHERE a.initiative = i.id)
                                 """)));

@@ -67,8 +67,7 @@ public class Registrations implements FormAnswerSource {
 
     /** Replaces the answers; the previous ones are in the audit log. */
     public void correct(UUID initiative, ObjectNode data, UUID author, Instant at) {
-        jdbc.sql(
-                        """
+        jdbc.sql("""
                         UPDATE creation_registration
                         SET data = ?, corrections = corrections + 1, corrected_by = ?, corrected_at = ?
                         WHERE initiative = ?

@@ -31,8 +31,7 @@ public class Remarks {
     }
 
     /** The SQL hash of all remarks that a query selects as {@code r}. A remark without steps has the hash that earlier releases logged. */
-    public static final String FINGERPRINT =
-            """
+    public static final String FINGERPRINT = """
             encode(sha256(convert_to(coalesce(jsonb_agg(
               CASE WHEN r.steps IS NULL THEN jsonb_build_array(r.number, r.institution, r.remark)
                 ELSE jsonb_build_array(r.number, r.institution, r.remark, r.steps) END ORDER BY r.number), '[]')::text,
@@ -49,8 +48,7 @@ public class Remarks {
 
     public void save(UUID initiative, Phase phase, int round, List<Numbered> remarks) {
         for (Numbered remark : remarks) {
-            jdbc.sql(
-                            """
+            jdbc.sql("""
                             INSERT INTO creation_remark (initiative, phase, round, number, institution, remark, steps)
                             VALUES (?, ?, ?, ?, ?, ?, ?)
                             """)
@@ -62,31 +60,20 @@ public class Remarks {
 
     /** Remarks on a submission, by its number. */
     public List<Numbered> on(UUID initiative, Phase phase, int round) {
-        return jdbc.sql(
-                        """
+        return jdbc.sql("""
                         SELECT number, institution, remark, steps FROM creation_remark
                         WHERE initiative = ? AND phase = ? AND round = ? ORDER BY number
-                        """)
-                .params(initiative, phase.name(), round)
-                .query(ROW)
-                .list();
+                        """).params(initiative, phase.name(), round).query(ROW).list();
     }
 
     /** The texts of the latest return's remarks, by the form id of each step that they name. Equal texts are listed once. */
     public Map<String, List<String>> byStep(UUID initiative, Phase phase) {
-        return jdbc
-                .sql(
-                        """
+        return jdbc.sql("""
                         SELECT number, institution, remark, steps FROM creation_remark
                         WHERE initiative = :initiative AND phase = :phase
                           AND round = (SELECT max(round) FROM creation_remark WHERE initiative = :initiative AND phase = :phase)
                         ORDER BY number
-                        """)
-                .param("initiative", initiative)
-                .param("phase", phase.name())
-                .query(ROW)
-                .list()
-                .stream()
+                        """).param("initiative", initiative).param("phase", phase.name()).query(ROW).list().stream()
                 .flatMap(it -> it.steps().stream().map(step -> Map.entry(step, it.remark())))
                 .distinct()
                 .collect(Collectors.groupingBy(

@@ -31,8 +31,7 @@ public class ReopenedMilestones implements TaskSubjects {
     }
 
     public void add(Reopening reopening, Instant now) {
-        jdbc.sql(
-                        """
+        jdbc.sql("""
                         INSERT INTO creation_reopening (condition, initiative, phase, text, due, opened_at)
                         VALUES (?, ?, ?, ?, ?, ?)
                         """)
@@ -61,8 +60,9 @@ public class ReopenedMilestones implements TaskSubjects {
     /** The condition that lapsed. */
     @Override
     public Map<String, String> subjects(Collection<String> businessKeys) {
-        return businessKeys.stream().collect(Collectors.toMap(Function.identity(), it -> get(UUID.fromString(it))
-                .text()));
+        return businessKeys.stream()
+                .collect(Collectors.toMap(
+                        Function.identity(), it -> get(UUID.fromString(it)).text()));
     }
 
     public Optional<Reopening> ofItem(UUID item) {

@@ -12,4 +12,9 @@ import org.jspecify.annotations.Nullable;
  * @param answer of the director after the council returned it, or null
  */
 public record Reopening(
-        UUID condition, UUID initiative, Phase phase, String text, LocalDate due, @Nullable String answer) {}
+        UUID condition,
+        UUID initiative,
+        Phase phase,
+        String text,
+        LocalDate due,
+        @Nullable String answer) {}

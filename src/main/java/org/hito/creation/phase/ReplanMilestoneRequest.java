@@ -16,8 +16,12 @@ import org.jspecify.annotations.Nullable;
  */
 @Schema(name = "SentPlan")
 public record ReplanMilestoneRequest(
-        @Schema(requiredMode = RequiredMode.REQUIRED, implementation = Phase.class) @Nullable String phase,
-        @Schema(requiredMode = RequiredMode.REQUIRED, format = "date") @Nullable String planned,
+        @Schema(requiredMode = RequiredMode.REQUIRED, implementation = Phase.class) @Nullable
+        String phase,
+
+        @Schema(requiredMode = RequiredMode.REQUIRED, format = "date") @Nullable
+        String planned,
+
         @Nullable String grounds,
         @Nullable Boolean following,
         @JsonAnySetter @Schema(hidden = true) @Nullable Map<String, @Nullable Object> others)

@@ -30,7 +30,9 @@ import org.springframework.util.StringUtils;
 public class AssignStep implements InputCommand<TeamStep, AssignStep.StepAssignment, None> {
 
     public record StepAssignment(
-            @Schema(description = "The username of a team member who may do the step") @Nullable String responsible,
+            @Schema(description = "The username of a team member who may do the step") @Nullable
+            String responsible,
+
             @Schema(format = "date") @Nullable String target) {}
 
     private final InitiativeAccess access;

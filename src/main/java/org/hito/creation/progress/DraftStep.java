@@ -89,8 +89,9 @@ public class DraftStep {
     @Transactional
     public void change(String initiative, String step, FormDataRequest sent) {
         StepDraft current = readToWrite(steps.lock(initiative, step));
-        tags.replace(Target.NONE.with("id", initiative).with("step", step), current::state, () -> drafts.change(
-                        current, sent)
-                .state());
+        tags.replace(
+                Target.NONE.with("id", initiative).with("step", step),
+                current::state,
+                () -> drafts.change(current, sent).state());
     }
 }

@@ -46,7 +46,11 @@ public record PhaseView(
      * @param link where it can be closed; null if it can only be justified
      */
     public record Check(
-            String text, List<String> figures, Requirement.State state, @Nullable String step, @Nullable Link link) {
+            String text,
+            List<String> figures,
+            Requirement.State state,
+            @Nullable String step,
+            @Nullable Link link) {
 
         public String counted() {
             return Figures.line(figures);
@@ -82,8 +86,9 @@ public record PhaseView(
 
     /** Whether it has a row for this open task. */
     public boolean lists(TaskRow task) {
-        return rows.stream().flatMap(it -> it.step().open().stream()).anyMatch(it -> it.id()
-                .equals(task.id()));
+        return rows.stream()
+                .flatMap(it -> it.step().open().stream())
+                .anyMatch(it -> it.id().equals(task.id()));
     }
 
     public Offer releaseOffer(TaskRow claimed) {

@@ -33,7 +33,8 @@ public class StepCounts {
         ProgressReader.Loaded loaded =
                 reader.load(running.stream().map(Initiative::id).toList());
         return running.stream()
-                .collect(Collectors.toMap(Initiative::id, it -> loaded.of(it, Objects.requireNonNull(it.phase()))
-                        .count()));
+                .collect(Collectors.toMap(
+                        Initiative::id,
+                        it -> loaded.of(it, Objects.requireNonNull(it.phase())).count()));
     }
 }

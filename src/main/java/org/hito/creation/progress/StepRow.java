@@ -71,9 +71,10 @@ public record StepRow(
 
     /** Who has claimed it, or else whose to-do for it is open. */
     Optional<UUID> worker() {
-        return Optional.ofNullable(found.ownTask()).map(TaskRow::assignee).or(() -> Optional.ofNullable(assignment)
-                .filter(it -> !it.done())
-                .map(Todo::assignee));
+        return Optional.ofNullable(found.ownTask())
+                .map(TaskRow::assignee)
+                .or(() ->
+                        Optional.ofNullable(assignment).filter(it -> !it.done()).map(Todo::assignee));
     }
 
     /** The message key of its state. */

@@ -103,19 +103,22 @@ public class TeamSteps implements SubjectLoader<TeamStep> {
         if (!StrategyRevision.FORMS.contains(form) || !initiative.hasApprovedStrategy()) {
             return Optional.empty();
         }
-        return revisions.open(initiative.id()).flatMap(revision -> revisionSteps.of(revision).stream()
-                .filter(it -> it.form().equals(form))
-                .findFirst()
-                .map(it -> new PhaseStep(it, PhaseStep.Kind.REQUIRED, false, StepState.NOT_STARTED, List.of(), null))
-                .map(it -> new TeamStep(
-                        initiative,
-                        Phase.STRATEGY,
-                        it,
-                        title(it),
-                        revisionSteps.writers(initiative.id()),
-                        currentUser.person(),
-                        null,
-                        revision)));
+        return revisions
+                .open(initiative.id())
+                .flatMap(revision -> revisionSteps.of(revision).stream()
+                        .filter(it -> it.form().equals(form))
+                        .findFirst()
+                        .map(it -> new PhaseStep(
+                                it, PhaseStep.Kind.REQUIRED, false, StepState.NOT_STARTED, List.of(), null))
+                        .map(it -> new TeamStep(
+                                initiative,
+                                Phase.STRATEGY,
+                                it,
+                                title(it),
+                                revisionSteps.writers(initiative.id()),
+                                currentUser.person(),
+                                null,
+                                revision)));
     }
 
     private Optional<TeamStep> inPhases(Initiative initiative, String name) {

@@ -79,13 +79,12 @@ final class ListTable {
     }
 
     private static FormValue typicalValue(FormField column, QuestionnaireTexts texts) {
-        String text =
-                switch (column.type()) {
-                    case TEXTAREA, LIST -> "x ".repeat(100);
-                    case NUMBER, DATE -> "x".repeat(9);
-                    case CHECKBOX -> texts.of("form.no");
-                    default -> "x".repeat(column.type().isChoice() ? 11 : 15);
-                };
+        String text = switch (column.type()) {
+            case TEXTAREA, LIST -> "x ".repeat(100);
+            case NUMBER, DATE -> "x".repeat(9);
+            case CHECKBOX -> texts.of("form.no");
+            default -> "x".repeat(column.type().isChoice() ? 11 : 15);
+        };
         return FormValue.of(column.path(), column.label(), text);
     }
 

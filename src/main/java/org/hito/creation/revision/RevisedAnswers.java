@@ -90,18 +90,14 @@ public class RevisedAnswers implements FormAnswerSource {
 
     /** The steps of milestone 2, if it was reopened and approved again after a revision. Those rewritten then are the newer ones. */
     private List<JsonNode> approvedAgain(UUID initiative) {
-        return RequestCache.read(new Approved(initiative), () -> jdbc
-                .sql(
-                        """
+        return RequestCache.read(
+                new Approved(initiative),
+                () -> jdbc.sql("""
                 SELECT content FROM creation_dossier d WHERE initiative = :initiative AND phase = 'STRATEGY'
                   AND at > (SELECT min(ended_at) FROM creation_revision WHERE initiative = :initiative)
                   AND EXISTS (SELECT 1 FROM council_round_view r WHERE r.item = d.item AND r.outcome LIKE 'APPROVED%')
-                """)
-                .param("initiative", initiative)
-                .query(String.class)
-                .list()
-                .stream()
-                .flatMap(it -> json.readTree(it).path("entries").valueStream())
-                .toList());
+                """).param("initiative", initiative).query(String.class).list().stream()
+                        .flatMap(it -> json.readTree(it).path("entries").valueStream())
+                        .toList());
     }
 }

@@ -93,13 +93,9 @@ class RevisionRecords implements RecordDeclaration {
                 List.of(ID, "item"),
                 List.of("submission", "submittedAt", "sha256"),
                 Comparison.Match.EACH,
-                rows.of(
-                        LIST,
-                        "initiative",
-                        """
+                rows.of(LIST, "initiative", """
                 SELECT r.id AS "strategyRevision", r.initiative, s.item, s.number AS submission, s.at AS "submittedAt",
                   encode(sha256(convert_to(s.content, 'UTF8')), 'hex') AS sha256
-                """
-                                + RevisionSubmissions.FROM));
+                """ + RevisionSubmissions.FROM));
     }
 }

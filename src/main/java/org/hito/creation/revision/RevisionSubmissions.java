@@ -44,11 +44,12 @@ public class RevisionSubmissions implements FrozenDocuments {
 
     /** Oldest first. */
     List<RevisionSubmission> in(UUID initiative) {
-        return RequestCache.read(new OfInitiative(initiative), () -> jdbc.sql(
-                        "SELECT r.initiative, s.*" + FROM + "WHERE r.initiative = ? ORDER BY r.number, s.number")
-                .param(initiative)
-                .query(Rows.of(RevisionSubmission.class))
-                .list());
+        return RequestCache.read(
+                new OfInitiative(initiative),
+                () -> jdbc.sql("SELECT r.initiative, s.*" + FROM + "WHERE r.initiative = ? ORDER BY r.number, s.number")
+                        .param(initiative)
+                        .query(Rows.of(RevisionSubmission.class))
+                        .list());
     }
 
     List<RevisionSubmission> of(StrategyRevision revision) {

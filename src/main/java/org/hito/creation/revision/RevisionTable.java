@@ -58,8 +58,7 @@ public class RevisionTable {
     }
 
     void put(StrategyRevision revision) {
-        jdbc.sql(
-                        """
+        jdbc.sql("""
                 INSERT INTO creation_revision (id, initiative, number, definition, steps, status, item, opened_at, ended_at)
                 VALUES (:id, :initiative, :number, :definition, :steps, :status, :item, :openedAt, :endedAt)
                 ON CONFLICT (id) DO UPDATE

@@ -14,10 +14,10 @@ import org.jspecify.annotations.Nullable;
 @Schema(name = "StrategyRevisionSteps")
 public record StepChoice(
         @Schema(
-                        description =
-                                "Steps of phase II, such as define-vision. The default is those that have answers, or all if none has")
-                @Nullable
-                List<String> steps) {
+                description =
+                        "Steps of phase II, such as define-vision. The default is those that have answers, or all if none has")
+        @Nullable
+        List<String> steps) {
 
     private static final String FIELD = "steps";
 

@@ -36,12 +36,14 @@ public class SubmitRevision implements InputCommand<StrategyRevision, SubmitRevi
 
     @Schema(name = "StrategyRevisionGrounds")
     public record Input(
-            @Schema(requiredMode = Schema.RequiredMode.REQUIRED) @Nullable String grounds,
+            @Schema(requiredMode = Schema.RequiredMode.REQUIRED) @Nullable
+            String grounds,
+
             @Schema(
-                            description =
-                                    "The revision's version as you last read it. If its drafts have changed since, the answer is 409")
-                    @Nullable
-                    String version) {}
+                    description =
+                            "The revision's version as you last read it. If its drafts have changed since, the answer is 409")
+            @Nullable
+            String version) {}
 
     public static final String NAME = "submit-strategy-revision";
 

@@ -74,12 +74,11 @@ class AdmissionVerdicts implements ParticipantVerdicts {
         List<String> reasons = outcome.reasons().stream()
                 .map(code -> text("grid.reason." + code, Eligibility.messageKey(code)))
                 .toList();
-        String tone =
-                switch (outcome.status()) {
-                    case ENROLLED -> "good";
-                    case INCOMPLETE, REQUESTED, TO_DECIDE -> "warm";
-                    case NOT_ELIGIBLE, DECLINED, DROPPED, LEFT -> "bad";
-                };
+        String tone = switch (outcome.status()) {
+            case ENROLLED -> "good";
+            case INCOMPLETE, REQUESTED, TO_DECIDE -> "warm";
+            case NOT_ELIGIBLE, DECLINED, DROPPED, LEFT -> "bad";
+        };
         return new FormListView.Verdict(
                 text("grid.verdict." + outcome.status(), "status." + outcome.status()), tone, reasons);
     }

@@ -38,12 +38,16 @@ class MilestoneCalendarItems {
                      ORDER BY decided, initiative OFFSET 0) m
                JOIN initiative_view i ON i.id = m.initiative WHERE :approved AND %2$s
                ORDER BY m.decided, m.initiative LIMIT :most)) m
-            """
-                    .formatted(CalendarQuery.SPANS, InitiativeAccess.SEES_ANY + " AND " + InitiativeAccess.SEEN);
+            """.formatted(CalendarQuery.SPANS, InitiativeAccess.SEES_ANY + " AND " + InitiativeAccess.SEEN);
 
     /** @param decided null while it is not approved */
     record Day(
-            UUID initiative, String name, Phase phase, LocalDate planned, @Nullable Instant decided, boolean onHold) {}
+            UUID initiative,
+            String name,
+            Phase phase,
+            LocalDate planned,
+            @Nullable Instant decided,
+            boolean onHold) {}
 
     private final JdbcClient jdbc;
     private final InitiativeAccess access;

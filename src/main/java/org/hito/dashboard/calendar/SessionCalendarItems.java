@@ -20,8 +20,7 @@ import org.springframework.stereotype.Component;
 @Component
 class SessionCalendarItems {
 
-    private static final String DAYS =
-            """
+    private static final String DAYS = """
             SELECT *, %2$s AS seen FROM (
               SELECT s.id, s.body, s.secretary, s.secretary_left, s.planned, s.minutes, b.name || ', ' || s.place AS title, s.ended IS NOT NULL AS over,
                 row_number() OVER (PARTITION BY span.first ORDER BY s.planned, b.name || ', ' || s.place COLLATE "C", s.id) AS number
@@ -29,8 +28,7 @@ class SessionCalendarItems {
               WHERE s.planned >= (:begins::timestamptz[])[1] AND s.status <> 'CANCELLED' AND (%2$s OR s.body = ANY (ARRAY(
                 SELECT DISTINCT i.body FROM initiative_view i JOIN %3$s t ON t.initiative = i.id AND t.person = :person WHERE i.status <> 'CLOSED')))) s
             WHERE number <= :most
-            """
-                    .formatted(CalendarQuery.SPANS, SessionList.SEEN, Team.TODAY);
+            """.formatted(CalendarQuery.SPANS, SessionList.SEEN, Team.TODAY);
 
     /** @param minutes the planned duration */
     record Meeting(UUID id, UUID body, Instant planned, int minutes, String title, boolean over, boolean seen) {}

@@ -81,8 +81,10 @@ class BlockedMatterFinder {
             if (council != null && goesBeforeCouncil(project)) {
                 if (council.excludingVoters(excludedVoters(initiativeDependencies, project))
                                 .losesAbilityToApprove()
-                        && !passes(initiativeDependencies, leaving, it -> project.id()
-                                .equals(it.project()))) {
+                        && !passes(
+                                initiativeDependencies,
+                                leaving,
+                                it -> project.id().equals(it.project()))) {
                     stopped.add(gate(project, Gate.G2, council.body().name()));
                 }
             } else if (gone.containsAll(

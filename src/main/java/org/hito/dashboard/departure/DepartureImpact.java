@@ -122,7 +122,10 @@ public record DepartureImpact(
     /** @param part the institution's role in the project */
     public record LostPart(UUID project, String name, String part) {}
 
-    public record LostCommitment(CommitmentKind kind, String description, @Nullable LocalDate until) {}
+    public record LostCommitment(
+            CommitmentKind kind,
+            String description,
+            @Nullable LocalDate until) {}
 
     /** An action of the current year that would lose its owner. */
     public record LostAction(UUID id, String name) {}

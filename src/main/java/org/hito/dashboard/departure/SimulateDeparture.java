@@ -66,7 +66,8 @@ public class SimulateDeparture {
      * @param institutions those with a seat, a pledge, a role in a project or a commitment, sorted by name
      * @param drill null if none of them was selected
      */
-    public record Answer(List<String> institutions, @Nullable DepartureImpact drill) {}
+    public record Answer(
+            List<String> institutions, @Nullable DepartureImpact drill) {}
 
     /** @param institution a current or former name; an unknown name gives no simulation */
     @Transactional(readOnly = true)
@@ -135,9 +136,10 @@ public class SimulateDeparture {
                         .toList(),
                 sums(initiativeDependencies.expected(), lost),
                 money(initiativeDependencies, lost),
-                matters.of(initiativeDependencies, left, it -> institutionNameMatcher
-                        .key(it)
-                        .equals(key)),
+                matters.of(
+                        initiativeDependencies,
+                        left,
+                        it -> institutionNameMatcher.key(it).equals(key)),
                 votes.of(
                         initiativeDependencies.votes(),
                         it -> institutionNameMatcher.key(it).equals(key)),

@@ -16,8 +16,7 @@ public class DirectorChecklist {
 
     record Progress(boolean task, boolean actors, boolean funding) {}
 
-    private static final String PROGRESS =
-            """
+    private static final String PROGRESS = """
             SELECT EXISTS (SELECT 1 FROM inbox_task_view WHERE initiative = ANY (:ids) AND state = 'DONE') AS task,
                    EXISTS (SELECT 1 FROM actor_view WHERE initiative = ANY (:ids)) AS actors,
                    EXISTS (SELECT 1 FROM contribution_now WHERE initiative = ANY (:ids)) AS funding

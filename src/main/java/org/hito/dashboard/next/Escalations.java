@@ -48,7 +48,11 @@ public class Escalations {
     }
 
     /** @param until the date on which the next level is notified, or null if there is none */
-    public record Escalation(OpenItem left, EscalationLevel rung, Set<UUID> people, @Nullable LocalDate until) {}
+    public record Escalation(
+            OpenItem left,
+            EscalationLevel rung,
+            Set<UUID> people,
+            @Nullable LocalDate until) {}
 
     private final OpenItemFinder open;
     private final Bodies bodies;

@@ -50,8 +50,7 @@ public class OpenItemFinder {
             @Nullable String definition,
             @Nullable String element) {}
 
-    private static final String HELD =
-            """
+    private static final String HELD = """
             SELECT r.id, i.id AS item, i.title, i.body, i.initiative, i.project, r.closed_at, r.adjourned_until,
               r.ended_by = 'SESSION' AS no_quorum
             FROM council_round_view r JOIN council_item_view i ON i.id = r.item
@@ -59,8 +58,7 @@ public class OpenItemFinder {
             """;
 
     /** Excludes matters on a session's agenda, which wait for that session, and items whose initiative is on hold. */
-    private static final String BESIDE_HELD =
-            """
+    private static final String BESIDE_HELD = """
             task AS NOT MATERIALIZED (SELECT business_key, initiative, project FROM inbox_task_view WHERE state = 'OPEN'),
             found AS (
               SELECT 'MATTER' AS kind, h.id, h.title, h.body, h.initiative, h.closed_at AS since, h.no_quorum FROM held h
@@ -85,8 +83,7 @@ public class OpenItemFinder {
             """;
 
     /** No user is responsible for these steps. Administrators get an incident if one takes too long. */
-    private static final String EXTERNAL_STEPS =
-            """
+    private static final String EXTERNAL_STEPS = """
             SELECT 'EXTERNAL', coalesce(p.id, n.id), coalesce(p.name, ''), NULL, n.id, x.since, false, x.definition, x.element
             FROM engine_external_task_view x JOIN initiative_view n ON n.id = x.initiative
             LEFT JOIN project_view p ON p.initiative = n.id AND p.id::text = x.business_key
@@ -103,8 +100,7 @@ public class OpenItemFinder {
             "WITH held AS MATERIALIZED (%1$s AND i.initiative = %3$s), %2$s AND f.initiative = %3$s UNION ALL %4$s AND n.id = %3$s"
                     .formatted(HELD, BESIDE_HELD, "ANY (CAST((SELECT :initiatives) AS uuid[]))", EXTERNAL_STEPS);
 
-    private static final String OF_PERSON =
-            """
+    private static final String OF_PERSON = """
              AND (f.body = ANY (:chaired) OR EXISTS (SELECT 1 FROM hito_past.team_today t
               WHERE t.initiative = f.initiative AND t.person = :person AND t.role IN ('DIRECTOR', 'SECRETARY')))
             """;

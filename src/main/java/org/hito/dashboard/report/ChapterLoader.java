@@ -63,9 +63,11 @@ class ChapterLoader {
         Map<UUID, List<ProjectSummary>> projectsOf = projects(ids, state.recorded(), period).stream()
                 .collect(Collectors.groupingBy(ProjectSummary::initiative));
         Map<UUID, List<RegisteredParticipant>> firmsThen = periodEnd
-                .read(period, () -> ids.stream()
-                        .filter(state.recorded()::contains)
-                        .collect(Collectors.toMap(it -> it, participation::firms)))
+                .read(
+                        period,
+                        () -> ids.stream()
+                                .filter(state.recorded()::contains)
+                                .collect(Collectors.toMap(it -> it, participation::firms)))
                 .orElse(Map.of());
         Map<UUID, YearBudget> budgetsThen =
                 periodEnd.readInYear(period, () -> budgets(ids, state)).orElse(Map.of());

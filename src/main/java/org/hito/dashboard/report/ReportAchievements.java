@@ -22,7 +22,12 @@ public record ReportAchievements(
         LocalDate from, LocalDate to, Numbers total, List<Item> initiatives, boolean fewSellers) {
 
     @Schema(name = "InitiativeAchievements")
-    public record Item(UUID id, String reference, String name, Numbers numbers, @Nullable ReportComment comment) {
+    public record Item(
+            UUID id,
+            String reference,
+            String name,
+            Numbers numbers,
+            @Nullable ReportComment comment) {
 
         boolean hasContent() {
             return comment != null

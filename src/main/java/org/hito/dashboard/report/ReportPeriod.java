@@ -57,13 +57,12 @@ public record ReportPeriod(String key, LocalDate from, LocalDate to) {
             throw new BadInput("problem.report-period-unknown");
         }
         String part = Objects.requireNonNullElse(parts.group(2), "Y1");
-        int months =
-                switch (part.charAt(0)) {
-                    case 'Y' -> 12;
-                    case 'H' -> 6;
-                    case 'Q' -> 3;
-                    default -> 1;
-                };
+        int months = switch (part.charAt(0)) {
+            case 'Y' -> 12;
+            case 'H' -> 6;
+            case 'Q' -> 3;
+            default -> 1;
+        };
         int number = Integer.parseInt(months == 1 ? part : part.substring(1));
         LocalDate from = LocalDate.of(Integer.parseInt(parts.group(1)), (number - 1) * months + 1, 1);
         return checked(key, from, from.plusMonths(months).minusDays(1), today);

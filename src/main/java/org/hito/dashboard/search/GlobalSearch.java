@@ -55,7 +55,10 @@ public class GlobalSearch {
      * @param found the initiatives, participants and decisions that match without a correction; they are in the groups too
      * @param corrected the search that produced the groups, if nothing matched the typed one
      */
-    public record Results(NameSearch.Found found, List<Group> groups, @Nullable String corrected) {}
+    public record Results(
+            NameSearch.Found found,
+            List<Group> groups,
+            @Nullable String corrected) {}
 
     private final NameSearch nameSearch;
     private final RecordSearch records;

@@ -100,11 +100,12 @@ class PageSearch {
     }
 
     private static Stream<Page> help() {
-        return Stream.of(Guide.values()).flatMap(guide -> guide.topics().stream()
-                .map(topic -> new Page(
-                        "help." + guide.slug() + "." + topic + ".title",
-                        "help.title",
-                        guide.path() + "#topic-" + guide.topics().indexOf(topic))));
+        return Stream.of(Guide.values())
+                .flatMap(guide -> guide.topics().stream()
+                        .map(topic -> new Page(
+                                "help." + guide.slug() + "." + topic + ".title",
+                                "help.title",
+                                guide.path() + "#topic-" + guide.topics().indexOf(topic))));
     }
 
     private Stream<SearchHit> matching(Stream<Page> pages, SearchTerms terms) {

@@ -126,13 +126,11 @@ class RecordSearch {
         UserAccessScope scope =
                 RequestCache.read(new ScopeOf(people.current().id()), () -> new UserAccessScope(jdbc, access, auditor));
         String union = chosen.stream().map(it -> select.apply(it, scope)).collect(Collectors.joining(" UNION ALL "));
-        List<SearchHit> hits = scope.applyTo(jdbc.sql(
-                        """
+        List<SearchHit> hits = scope.applyTo(jdbc.sql("""
                         SELECT hit.*, NULL AS status, (SELECT name FROM initiative_view WHERE id = hit.initiative) AS initiative_name
                         FROM (SELECT DISTINCT * FROM (%s) found (type, id, title, url, initiative, note, day)) hit
                         ORDER BY searchable_text(title) <> :key, NOT starts_with(searchable_text(title), :key), day DESC, title, id, url
-                        """
-                                .formatted(union)))
+                        """.formatted(union)))
                 .param("key", " " + terms.text())
                 .param("zone", calendar.zone().getId())
                 .param("today", calendar.today())
@@ -187,8 +185,7 @@ class RecordSearch {
         return """
                 (SELECT '%s', it.id, %s, %s, CAST(%s AS uuid), CAST(%s AS text), CAST(%s AS date)
                  FROM %s WHERE %s AND (%s) %s LIMIT :limit)
-                """
-                .formatted(
+                """.formatted(
                         search.type(),
                         title,
                         search.url(),

@@ -45,8 +45,9 @@ class AlertAccess {
         });
         Map<UUID, RestrictedDocuments> recusals =
                 byYear.isEmpty() ? Map.of() : rounds.restrictedDocuments(Set.copyOf(byYear.values()));
-        byYear.values().removeIf(it -> recusals.getOrDefault(it, RestrictedDocuments.NONE)
-                .all());
+        byYear.values()
+                .removeIf(it ->
+                        recusals.getOrDefault(it, RestrictedDocuments.NONE).all());
         byProject.values().retainAll(projects.visibleAmong(Set.copyOf(byProject.values())));
         readable.addAll(byYear.keySet());
         readable.addAll(byProject.keySet());

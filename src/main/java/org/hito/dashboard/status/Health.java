@@ -45,7 +45,12 @@ public record Health(
      */
     @Schema(name = "HealthRescheduled")
     public record Rescheduled(
-            String name, LocalDate firstDue, LocalDate due, @Nullable String grounds, String text, String url) {}
+            String name,
+            LocalDate firstDue,
+            LocalDate due,
+            @Nullable String grounds,
+            String text,
+            String url) {}
 
     /**
      * Totals in one currency, in cash and in kind. All except {@code projectFunds} are operating funds.

@@ -63,15 +63,16 @@ record RescheduledItem(
     }
 
     private static Stream<RescheduledItem> pledges(StatusFacts facts) {
-        return facts.funding().rescheduled().stream().flatMap(it -> Stream.ofNullable(it.due())
-                .map(due -> new RescheduledItem(
-                        Kind.PLEDGE,
-                        it.contributor(),
-                        due,
-                        false,
-                        facts.moves().of(it.id()),
-                        AlertVisibility.TEAM,
-                        "/contributions/" + it.id())));
+        return facts.funding().rescheduled().stream()
+                .flatMap(it -> Stream.ofNullable(it.due())
+                        .map(due -> new RescheduledItem(
+                                Kind.PLEDGE,
+                                it.contributor(),
+                                due,
+                                false,
+                                facts.moves().of(it.id()),
+                                AlertVisibility.TEAM,
+                                "/contributions/" + it.id())));
     }
 
     LocalDate first() {

@@ -84,8 +84,9 @@ class StatusFactsLoader {
                 funding.summaries(initiatives.stream().map(Initiative::id).toList(), calendar.today(), Map.of());
         Map<UUID, List<OverdueTask>> tasksOf = OverdueTask.among(tasks.openIn(open), calendar).stream()
                 .collect(groupingBy(it -> Objects.requireNonNull(it.row().initiative())));
-        Map<UUID, List<Vote>> votesOf = votes.of(open).stream().map(this::vote).collect(groupingBy(it -> it.matter()
-                .initiative()));
+        Map<UUID, List<Vote>> votesOf = votes.of(open).stream()
+                .map(this::vote)
+                .collect(groupingBy(it -> it.matter().initiative()));
         Map<UUID, DateMoves.Moves> movesOf = moves.inAll(open);
         return initiatives.stream()
                 .map(it -> new StatusFacts(

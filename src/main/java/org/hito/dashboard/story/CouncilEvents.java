@@ -73,9 +73,11 @@ class CouncilEvents {
                                 it -> it,
                                 BinaryOperator.maxBy(Comparator.comparingInt(Round::number))));
         Map<UUID, YearDocument.Kind> kinds = yearMatters.kinds(initiative);
-        return own.stream().map(it -> Optional.ofNullable(latest.get(it.entry().text("item")))
-                .flatMap(round -> line(it.entry(), round, kinds.get(round.item().id()), readsReasons))
-                .orElseGet(() -> StoryLine.of(it, "DECIDED")));
+        return own.stream()
+                .map(it -> Optional.ofNullable(latest.get(it.entry().text("item")))
+                        .flatMap(round ->
+                                line(it.entry(), round, kinds.get(round.item().id()), readsReasons))
+                        .orElseGet(() -> StoryLine.of(it, "DECIDED")));
     }
 
     private Optional<StoryLine> line(

@@ -56,7 +56,11 @@ public final class MilestoneForecaster {
      * @param votes the end dates of open votes, by phase
      * @param session the date of the council's next session, or null if none is convened
      */
-    record Progress(int left, int steps, Map<Phase, LocalDate> votes, @Nullable LocalDate session) {}
+    record Progress(
+            int left,
+            int steps,
+            Map<Phase, LocalDate> votes,
+            @Nullable LocalDate session) {}
 
     private final Map<Phase, Integer> usual;
     private final CommunityCalendar calendar;
@@ -105,12 +109,11 @@ public final class MilestoneForecaster {
     }
 
     private static MilestoneForecast unknown(Milestone it, InitiativeList.Row initiative) {
-        ForecastBasis why =
-                switch (initiative.status()) {
-                    case CLOSED -> null;
-                    case ON_HOLD -> ForecastBasis.RESTS;
-                    default -> ForecastBasis.NO_DATE;
-                };
+        ForecastBasis why = switch (initiative.status()) {
+            case CLOSED -> null;
+            case ON_HOLD -> ForecastBasis.RESTS;
+            default -> ForecastBasis.NO_DATE;
+        };
         return new MilestoneForecast(it, null, null, why, 0, 0, 0);
     }
 

@@ -11,7 +11,11 @@ import org.jspecify.annotations.Nullable;
  * @param who the names of those who can do it; never empty, because unassigned work falls to the administrators
  * @param due null if there is no due date or the work is on hold
  */
-public record PendingWorkItem(String what, List<String> who, Instant since, @Nullable Instant due) {
+public record PendingWorkItem(
+        String what,
+        List<String> who,
+        Instant since,
+        @Nullable Instant due) {
 
     PendingWorkItem withAssignees(List<String> names) {
         return new PendingWorkItem(what, names, since, due);

@@ -22,8 +22,7 @@ class PhaseDurations {
     static final int ENOUGH = 3;
 
     /** Uses only the most recent phases, which reflect the current pace. Phases that began or ended outside Hito are excluded. */
-    private static final String WALKED =
-            """
+    private static final String WALKED = """
             SELECT p.phase, walked.began, walked.decided FROM unnest(:phases) AS p (phase) CROSS JOIN LATERAL (
               SELECT m.decided, coalesce(before.decided, i.registered_at) AS began
               FROM initiative_milestone_view m JOIN initiative_view i ON i.id = m.initiative

@@ -35,7 +35,8 @@ public record UpcomingMatter(
      * @param papers the documents that the step requires
      * @param path the page on which the user can do the step now, or null
      */
-    public record MissingStep(String what, List<String> papers, @Nullable String path) {}
+    public record MissingStep(
+            String what, List<String> papers, @Nullable String path) {}
 
     public boolean ready() {
         return lacks.isEmpty();

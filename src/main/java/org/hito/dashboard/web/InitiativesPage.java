@@ -87,9 +87,10 @@ class InitiativesPage {
         Column<Line> status = list.label("status", Level.class, it -> it.health() == null ? null : it.level())
                 .labels("health.level")
                 .drawnBy("dashboard/initiatives :: health");
-        list.text("reasons", it -> it.health(), it -> it.reasons().stream()
-                        .map(Health.Reason::text)
-                        .toList())
+        list.text(
+                        "reasons",
+                        it -> it.health(),
+                        it -> it.reasons().stream().map(Health.Reason::text).toList())
                 .exportOnly();
         if (namesOnly) {
             List.of(stage, phase, status).forEach(Column::exportOnly);

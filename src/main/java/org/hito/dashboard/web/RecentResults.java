@@ -50,8 +50,8 @@ class RecentResults {
                 indicators.latest(open.stream().map(Row::id).toList());
         LocalDate since = Achievements.startOfLastTwelveMonths(calendar.today());
         return open.stream()
-                .flatMap(
-                        row -> Stream.concat(milestones(row), onTrack(row, readings.getOrDefault(row.id(), List.of()))))
+                .flatMap(row ->
+                        Stream.concat(milestones(row), onTrack(row, readings.getOrDefault(row.id(), List.of()))))
                 .filter(it -> !it.day().isBefore(since))
                 .sorted(Comparator.comparing(Result::day).reversed())
                 .limit(SHOWN)
@@ -59,27 +59,29 @@ class RecentResults {
     }
 
     private Stream<Result> milestones(Row row) {
-        return row.milestones().stream().filter(it -> it.status().approved()).flatMap(it -> Stream.ofNullable(
-                        it.decided())
-                .map(decided -> new Result(
-                        text("home.result." + it.status(), text("Phase." + it.phase())),
-                        row.name(),
-                        calendar.dayOf(decided),
-                        "/initiatives/" + row.id())));
+        return row.milestones().stream()
+                .filter(it -> it.status().approved())
+                .flatMap(it -> Stream.ofNullable(it.decided())
+                        .map(decided -> new Result(
+                                text("home.result." + it.status(), text("Phase." + it.phase())),
+                                row.name(),
+                                calendar.dayOf(decided),
+                                "/initiatives/" + row.id())));
     }
 
     private Stream<Result> onTrack(Row row, List<RatedIndicator> readings) {
-        return readings.stream().filter(it -> it.reading() == Reading.ON_COURSE).flatMap(it -> Stream.ofNullable(
-                        it.last())
-                .map(last -> new Result(
-                        text(
-                                "home.result.indicator",
-                                it.indicator().name(),
-                                amounts.of(last.value()),
-                                it.indicator().unit()),
-                        row.name(),
-                        last.on(),
-                        "/indicators/" + it.indicator().id())));
+        return readings.stream()
+                .filter(it -> it.reading() == Reading.ON_COURSE)
+                .flatMap(it -> Stream.ofNullable(it.last())
+                        .map(last -> new Result(
+                                text(
+                                        "home.result.indicator",
+                                        it.indicator().name(),
+                                        amounts.of(last.value()),
+                                        it.indicator().unit()),
+                                row.name(),
+                                last.on(),
+                                "/indicators/" + it.indicator().id())));
     }
 
     private String text(String key, Object... arguments) {

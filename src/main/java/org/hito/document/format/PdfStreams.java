@@ -51,9 +51,11 @@ final class PdfStreams {
         for (int i = 0; i < filters.size(); i++) {
             int index = i;
             try (InputStream in = new BufferedInputStream(Files.newInputStream(decoded))) {
-                decoded = inspection.unpack(label, out -> FilterFactory.INSTANCE
-                        .getFilter((COSName) filters.get(index))
-                        .decode(in, out, stream, index));
+                decoded = inspection.unpack(
+                        label,
+                        out -> FilterFactory.INSTANCE
+                                .getFilter((COSName) filters.get(index))
+                                .decode(in, out, stream, index));
             }
         }
         return decoded;

@@ -166,8 +166,9 @@ final class AccountingColumns {
 
     /** Without blanks and zeros. */
     private Stream<String> values(int column) {
-        return sheet.lines().stream().map(it -> it.cell(column)).filter(it -> it.chars()
-                .anyMatch(letter -> letter != '0' && Character.isLetterOrDigit(letter)));
+        return sheet.lines().stream()
+                .map(it -> it.cell(column))
+                .filter(it -> it.chars().anyMatch(letter -> letter != '0' && Character.isLetterOrDigit(letter)));
     }
 
     private boolean has(AccountingField field) {

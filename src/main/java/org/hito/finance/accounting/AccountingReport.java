@@ -35,7 +35,9 @@ public record AccountingReport(
         Map<String, Map<String, CashTotal>> otherCurrencies,
         List<LeftOutRow> leftOut,
         List<BalanceCheck> checks,
-        @JsonProperty("import") @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable UUID batch) {
+
+        @JsonProperty("import") @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable
+        UUID batch) {
 
     public enum RowOutcome {
         NEW,

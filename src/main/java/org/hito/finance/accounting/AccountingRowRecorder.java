@@ -133,12 +133,11 @@ class AccountingRowRecorder {
             return invalid.errors().stream().map(this::labelled).collect(Collectors.joining(" "));
         }
         // An import has no field for the director's reasons.
-        String key =
-                switch (rejection.messageKey()) {
-                    case "problem.year-closed-grounds" -> "accounting.problem.year-closed";
-                    case "problem.funds-frozen.reason" -> "accounting.problem.project-ended";
-                    default -> rejection.messageKey();
-                };
+        String key = switch (rejection.messageKey()) {
+            case "problem.year-closed-grounds" -> "accounting.problem.year-closed";
+            case "problem.funds-frozen.reason" -> "accounting.problem.project-ended";
+            default -> rejection.messageKey();
+        };
         return texts.getMessage(key, rejection.args(), LocaleContextHolder.getLocale());
     }
 

@@ -89,9 +89,11 @@ final class AccountingSheet {
         if (closesOrOpensAYear(row)) {
             return Optional.of(Message.of("accounting.left-out.YEAR_END"));
         }
-        return selection.leftOut(row).or(() -> doubt(row)
-                .filter(it -> RowDecision.LEAVE_OUT.name().equals(it.answer()))
-                .map(it -> Message.of("accounting.left-out.REVERSED")));
+        return selection
+                .leftOut(row)
+                .or(() -> doubt(row)
+                        .filter(it -> RowDecision.LEAVE_OUT.name().equals(it.answer()))
+                        .map(it -> Message.of("accounting.left-out.REVERSED")));
     }
 
     /** Whether it is Hito's own export of a ledger, with which a comparison proves nothing. */

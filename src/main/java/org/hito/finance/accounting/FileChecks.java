@@ -60,8 +60,9 @@ final class FileChecks {
         NavigableSet<Integer> breaks = new TreeSet<>(places.values());
         places.forEach((row, place) -> {
             if (row.role() == FileRow.Role.TOTAL && !row.cash().equals(CashTotal.ZERO)) {
-                boolean agrees = IntStream.range(0, marks.size()).anyMatch(other -> between(place, other).stream()
-                        .anyMatch(it -> fits(row.cash(), it, oneColumn)));
+                boolean agrees = IntStream.range(0, marks.size())
+                        .anyMatch(other ->
+                                between(place, other).stream().anyMatch(it -> fits(row.cash(), it, oneColumn)));
                 // A difference is explained with the rows up to the next subtitle or total.
                 int neighbour = place == 0 || RowGroups.isSectionHeading(row.line())
                         ? Objects.requireNonNullElse(breaks.higher(place), marks.size() - 1)

@@ -52,9 +52,12 @@ final class RememberedAnswers {
         }
         for (RowGroups groups : sheet.selection().groups()) {
             // The only account or cost centre of a file counts as chosen, so that another one is asked about.
-            Optional<Set<String>> chosen = sheet.selection().chosen(groups).or(() -> Optional.of(groups.distinct())
-                    .filter(it ->
-                            it.size() == 1 && groups.kind() != RowGroups.Kind.OTHER && !it.contains(RowGroups.BLANK)));
+            Optional<Set<String>> chosen = sheet.selection()
+                    .chosen(groups)
+                    .or(() -> Optional.of(groups.distinct())
+                            .filter(it -> it.size() == 1
+                                    && groups.kind() != RowGroups.Kind.OTHER
+                                    && !it.contains(RowGroups.BLANK)));
             kept.put(groups.key(), String.valueOf(chosen.isPresent()));
             chosen.ifPresent(values -> groups.distinct()
                     .forEach(it -> kept.put(valueKey(groups, it), String.valueOf(values.contains(it)))));
@@ -118,8 +121,10 @@ final class RememberedAnswers {
                 .with(given));
         AccountingSheet sheet = ((AccountingSchema) mapping.schema()).content(answered.sheet());
         Map<String, String> rows = new HashMap<>();
-        sheet.rows().all().forEach(row -> Optional.ofNullable(memory.get(ROW + row.hash()))
-                .ifPresent(it -> rows.put(RowDecision.key(answered.sheet(), row.number()), it)));
+        sheet.rows()
+                .all()
+                .forEach(row -> Optional.ofNullable(memory.get(ROW + row.hash()))
+                        .ifPresent(it -> rows.put(RowDecision.key(answered.sheet(), row.number()), it)));
         List<RowGroups> asked = new ArrayList<>();
         for (RowGroups groups : sheet.selection().groups()) {
             if (Boolean.parseBoolean(memory.get(groups.key())) && asked.stream().noneMatch(groups::mirrors)) {

@@ -200,8 +200,8 @@ final class RowCells {
                 value(numbers.read(cell, currencies.stream().findFirst().orElse(Spendings.CURRENCY)), cell.text());
         String stated = NameNormaliser.of(text(line, AccountingField.CURRENCY));
         if (!stated.isEmpty()) {
-            currencies.removeIf(
-                    it -> numbers.read(Cell.of("1 " + stated), it).error() != null && !stated.equalsIgnoreCase(it));
+            currencies.removeIf(it ->
+                    numbers.read(Cell.of("1 " + stated), it).error() != null && !stated.equalsIgnoreCase(it));
         }
         return value == null || value.signum() == 0 ? null : new Amount(field, value, currencies);
     }

@@ -44,7 +44,9 @@ public class AssignExpenses
      * @param grounds required if an expense is dated in a closed year
      */
     public record ExpensesToAssign(
-            @Nullable List<String> movements, @Nullable String action, @Nullable String grounds) {}
+            @Nullable List<String> movements,
+            @Nullable String action,
+            @Nullable String grounds) {}
 
     /** @param assigned without those that had this action already */
     public record AssignedExpenses(int assigned) {}

@@ -74,18 +74,12 @@ class AnnulledPledges implements AnnulledOrganisationReferences {
 
     /** A pledge from which a project has spent stays, because the project's own records refer to it. */
     private List<Pledge> pledges(UUID[] organisations) {
-        return jdbc
-                .sql(
-                        """
+        return jdbc.sql("""
                         SELECT c.id, c.initiative, c.contributor FROM contribution_entered c
                         WHERE c.organisation = ANY (?) AND c.annulled
                           AND NOT EXISTS (SELECT 1 FROM project_spending s WHERE s.contribution = c.id)
                         ORDER BY c.id
-                        """)
-                .param(organisations)
-                .query(Rows.of(Pledge.class))
-                .list()
-                .stream()
+                        """).param(organisations).query(Rows.of(Pledge.class)).list().stream()
                 .filter(it -> team.readsConfidential(it.initiative()))
                 .toList();
     }

@@ -30,8 +30,7 @@ public class AnnulledProjectMoney {
 
     /** Throws {@link DependentRecords} if the project has a pledge that is not annulled. */
     public void requireNoPledge(UUID project) {
-        List<DependentRecords.Dependent> found = jdbc.sql(
-                        """
+        List<DependentRecords.Dependent> found = jdbc.sql("""
                         SELECT 'contribution' AS type, id, contributor AS title, '/contributions/' || id AS path
                         FROM contribution_entered WHERE project = ? AND NOT annulled ORDER BY contributor, id
                         """)

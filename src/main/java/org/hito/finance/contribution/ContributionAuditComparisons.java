@@ -67,10 +67,7 @@ final class ContributionAuditComparisons {
                         "recordedAt",
                         Comparison.AUTHOR),
                 Comparison.Match.LAST,
-                rows.of(
-                        PAGE,
-                        ID,
-                        """
+                rows.of(PAGE, ID, """
                         SELECT x.id AS change, x.contribution, c.initiative, x.kind AS status, x.day AS "changedOn",
                           x.written_off AS "writtenOff", x.amount_before AS "amountBefore", x.due_before AS "dueBefore",
                           to_jsonb(x.fields)::text AS "changedTerms:json",

@@ -97,12 +97,11 @@ class ContributionAuditWriter {
 
     /** A person has corrected or rescheduled the pledge, or written off a part of it. */
     void edited(Contribution after, PledgeChange change, List<Movement> received) {
-        AuditEntry entry =
-                switch (change.kind()) {
-                    case CORRECTED -> entryWithTerms(FinanceAuditEvents.CONTRIBUTION_CORRECTED, after, received);
-                    case RESCHEDULED -> entryWithTerms(SharedAuditEvents.CONTRIBUTION_RESCHEDULED, after, received);
-                    case WRITTEN_OFF -> entry(FinanceAuditEvents.CONTRIBUTION_WRITTEN_OFF, after);
-                };
+        AuditEntry entry = switch (change.kind()) {
+            case CORRECTED -> entryWithTerms(FinanceAuditEvents.CONTRIBUTION_CORRECTED, after, received);
+            case RESCHEDULED -> entryWithTerms(SharedAuditEvents.CONTRIBUTION_RESCHEDULED, after, received);
+            case WRITTEN_OFF -> entry(FinanceAuditEvents.CONTRIBUTION_WRITTEN_OFF, after);
+        };
         auditLog.record(entry.with("change", change.id().toString())
                 .with("changedOn", change.day().toString())
                 .with("writtenOff", change.writtenOff())

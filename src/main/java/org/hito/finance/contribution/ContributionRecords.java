@@ -57,8 +57,7 @@ class ContributionRecords implements RecordDeclaration {
     private static final String OF_ORGANISATION =
             "SELECT '/contributions/' || id FROM contribution WHERE organisation = :id";
 
-    private static final String OF_MOVEMENT =
-            """
+    private static final String OF_MOVEMENT = """
             SELECT '/contributions/' || contribution FROM contribution_movement WHERE id = :id
             UNION ALL SELECT '/projects/' || project FROM project_spending WHERE id = :id
             """;
@@ -171,10 +170,7 @@ class ContributionRecords implements RecordDeclaration {
                         .listedOn("/initiatives/{id}/funding")
                         .titledByNameOf("organisation", "organisation")
                         .linkedBy("contribution", 70, contributions::readable)
-                        .files(
-                                PageFiles.of(
-                                        "/contributions/{id}",
-                                        """
+                        .files(PageFiles.of("/contributions/{id}", """
                                 SELECT id, initiative, evidence AS files FROM contribution
                                 UNION ALL SELECT c.id, c.initiative, m.evidence
                                   FROM contribution c JOIN contribution_movement m ON m.contribution = c.id AND NOT m.undone
@@ -256,8 +252,7 @@ class ContributionRecords implements RecordDeclaration {
                                         "pledgedOn",
                                         "firstDue"),
                                 LAST,
-                                of(
-                                        """
+                                of("""
                                         SELECT id AS contribution, initiative, amount, currency, purpose, due, valid_from AS "from", until,
                                           promised_at AS "promisedAt", signed,
                                           pledged_on AS "pledgedOn", first_due AS "firstDue"
@@ -282,8 +277,7 @@ class ContributionRecords implements RecordDeclaration {
                         List.of(ID),
                         List.of(STATUS),
                         COPY,
-                        of(
-                                """
+                        of("""
                                 SELECT id AS contribution, initiative, CASE WHEN withdrawn_at IS NOT NULL THEN 'WITHDRAWN' END AS status
                                 FROM contribution
                                 """),
@@ -296,8 +290,7 @@ class ContributionRecords implements RecordDeclaration {
                                 List.of(ID),
                                 List.of(ContributionAuditWriter.WITHDRAWN_AT),
                                 COPY,
-                                of(
-                                        """
+                                of("""
                                         SELECT id AS contribution, initiative, withdrawn_at AS "withdrawnAt" FROM contribution WHERE withdrawn_at IS NOT NULL
                                         """))
                         .since(ContributionAuditWriter.WITHDRAWN_AT),
@@ -314,14 +307,12 @@ class ContributionRecords implements RecordDeclaration {
                                 List.of(ID),
                                 List.of("received", "project"),
                                 LAST,
-                                of(
-                                        """
+                                of("""
                                         SELECT c.id AS contribution, c.initiative, c.project,
                                           (SELECT coalesce(sum(m.amount), 0) FROM contribution_movement m
                                            WHERE m.contribution = c.id AND m.kind = 'RECEIVED' AND NOT m.undone AND %s) AS received
                                         FROM contribution c
-                                        """
-                                                .formatted(Annulments.notAnnulled(LedgerEntry.TYPE, "m.id"))))
+                                        """.formatted(Annulments.notAnnulled(LedgerEntry.TYPE, "m.id"))))
                         .since("received", "project")
                         .listedBy(ID),
                 new Comparison(
@@ -330,8 +321,7 @@ class ContributionRecords implements RecordDeclaration {
                                 List.of(ID),
                                 List.of("contributionSource", "inKind", "receivedAs", "receivedBy"),
                                 COPY,
-                                of(
-                                        """
+                                of("""
                                         SELECT c.id AS contribution, c.initiative, c.source AS "contributionSource", c.in_kind AS "inKind",
                                           coalesce(told.movements, '[]') AS "receivedAs:json", coalesce(told.people, '[]') AS "receivedBy:json"
                                         FROM contribution c CROSS JOIN LATERAL (
@@ -340,20 +330,12 @@ class ContributionRecords implements RecordDeclaration {
                                             jsonb_agg(coalesce(m.recorded_by::text, '') ORDER BY m.day, m.recorded_at, m.id) AS people
                                           FROM contribution_movement m
                                           WHERE m.contribution = c.id AND NOT m.undone AND m.told_by NOT IN ('%s', '%s', '%s')) told
-                                        """
-                                                .formatted(
-                                                        MovementRecorder.form(Movement.Kind.RECEIVED),
-                                                        MovementRecorder.form(Movement.Kind.SPENT),
-                                                        Refunds.FORM)))
+                                        """.formatted(
+                                                MovementRecorder.form(Movement.Kind.RECEIVED),
+                                                MovementRecorder.form(Movement.Kind.SPENT),
+                                                Refunds.FORM)))
                         .since("contributionSource", "inKind", "receivedAs", "receivedBy"),
-                new Comparison(
-                                ID,
-                                TERMS,
-                                List.of(ID),
-                                GIVEN_IN_KIND,
-                                COPY,
-                                of(
-                                        """
+                new Comparison(ID, TERMS, List.of(ID), GIVEN_IN_KIND, COPY, of("""
                                         SELECT id AS contribution, initiative, quantity, unit, valuation, to_jsonb(evidence)::text AS "documents:json"
                                         FROM contribution
                                         """))
@@ -437,16 +419,14 @@ class ContributionRecords implements RecordDeclaration {
     }
 
     private Rows movements(Movement.Kind kind, String form) {
-        return of(
-                """
+        return of("""
                 SELECT m.contribution, c.initiative, m.amount AS moved, m.day, m.concept, m.payee, m.recorded_at AS "recordedAt", m.recorded_by AS actor,
                   m.contract_number AS "contractNumber", m.invoice_number AS "invoiceNumber", m.budget_line AS "budgetLine",
                   to_jsonb(m.evidence)::text AS "documents:json", m.action AS "paidAction", m.transfer_receipt AS "transferReceipt", m.additional,
                   m.id AS receipt, m.id AS expense
                 FROM contribution_movement m JOIN contribution c ON c.id = m.contribution
                 WHERE m.kind = '%s' AND m.told_by = '%s' AND NOT m.undone ORDER BY m.recorded_at, m.id
-                """
-                        .formatted(kind, form));
+                """.formatted(kind, form));
     }
 
     private Rows of(String query) {

@@ -33,16 +33,14 @@ class ContributionTable {
     private static final Rows<Contribution> ROW = Rows.of(Contribution.class);
 
     /** When the project or the initiative of the contribution {@code it} ended. It is null while both run. */
-    static final String ENDED_AT =
-            """
+    static final String ENDED_AT = """
             least((SELECT p.ended_at FROM finance_project p WHERE p.id = it.project),
               (SELECT coalesce(i.closed_at, i.registered_at) FROM initiative_view i WHERE i.id = it.initiative AND i.status = 'CLOSED'))
             """;
 
     static final String ENDED = ENDED_AT + " IS NOT NULL";
 
-    private static final String SELECT =
-            """
+    private static final String SELECT = """
             SELECT * FROM (
               SELECT *, valid_from AS "from", quantity AS measure_quantity, unit AS measure_unit, valuation AS measure_valuation,
                 coalesce(pledged_on, (promised_at AT TIME ZONE '%s')::date) AS day, withdrawn_at IS NOT NULL AS withdrawn,
@@ -50,8 +48,7 @@ class ContributionTable {
               FROM contribution_entered it) it
             """;
 
-    private static final String UNTIL =
-            """
+    private static final String UNTIL = """
             SELECT it.id, it.initiative, it.project, it.organisation, it.contributor, it.contributor_kind, it.source, it.in_kind,
               it.quantity AS measure_quantity, it.unit AS measure_unit, it.valuation AS measure_valuation, it.amount, it.currency,
               it.signed, d.due, nullif(it.first_due, d.due) AS first_due, it.valid_from AS "from", it.until, it.pledged_on, d.day,
@@ -151,8 +148,7 @@ class ContributionTable {
 
     /** The withdrawn contributions that a form has dropped. Only the audit log tells them from those that a user withdrew. */
     Set<UUID> droppedByForms(UUID initiative) {
-        return jdbc.sql(
-                        """
+        return jdbc.sql("""
                         SELECT c.id FROM audit_entry e JOIN audit_value v USING (stream, seq)
                         JOIN contribution c ON c.initiative = ? AND c.id::text = audit_readable(v.data) ->> 'contribution'
                         WHERE e.stream = ? AND e.event = 'actor.contribution-dropped'
@@ -228,29 +224,23 @@ class ContributionTable {
         values.add(form);
         values.add(Timestamp.from(now));
         values.add(pledgeTerms.pledgedOn());
-        jdbc.sql(
-                        """
+        jdbc.sql("""
                         INSERT INTO contribution (id, initiative, project, organisation, source, in_kind, quantity, unit, valuation, amount,
                           currency, signed, due, valid_from, until, purpose, evidence, told_by, promised_at, pledged_on)
                         VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)
-                        """)
-                .params(values)
-                .update();
+                        """).params(values).update();
     }
 
     void change(UUID id, PledgeTerms pledgeTerms) {
         List<@Nullable Object> values = columnValues(pledgeTerms);
         values.add(pledgeTerms.due());
         values.add(id);
-        jdbc.sql(
-                        """
+        jdbc.sql("""
                         UPDATE contribution SET organisation = ?, source = ?, in_kind = ?, quantity = ?, unit = ?, valuation = ?, amount = ?,
                           currency = ?, signed = ?, due = ?, valid_from = ?, until = ?, purpose = ?, evidence = ?,
                           first_due = nullif(first_due, ?::date)
                         WHERE id = ?
-                        """)
-                .params(values)
-                .update();
+                        """).params(values).update();
     }
 
     void moveToForm(UUID id, String form) {

@@ -8,4 +8,5 @@ import org.jspecify.annotations.Nullable;
  *
  * @param quantity null, like the unit, if the form has only a value field
  */
-public record InKindMeasure(@Nullable BigDecimal quantity, @Nullable String unit, Valuation valuation) {}
+public record InKindMeasure(
+        @Nullable BigDecimal quantity, @Nullable String unit, Valuation valuation) {}

@@ -70,11 +70,17 @@ class LedgerCorrectionValidator {
         Supplier<Stream<LedgerEntry>> all = () -> entries.of(List.of(contribution.id()), List.of()).stream();
         BigDecimal used = entry.receipt() ? increase.negate() : increase;
         if (used.signum() > 0) {
-            refuse("problem.expenses-above-receipts", entry, used.subtract(contribution.unspent()), () -> all.get()
-                    .filter(it -> !entry.receipt() || !it.receipt()));
+            refuse(
+                    "problem.expenses-above-receipts",
+                    entry,
+                    used.subtract(contribution.unspent()),
+                    () -> all.get().filter(it -> !entry.receipt() || !it.receipt()));
         } else if (entry.receipt() && !contribution.cash()) {
-            refuse("problem.receipts-above-pledge", entry, increase.subtract(contribution.unreceived()), () -> all.get()
-                    .filter(LedgerEntry::receipt));
+            refuse(
+                    "problem.receipts-above-pledge",
+                    entry,
+                    increase.subtract(contribution.unreceived()),
+                    () -> all.get().filter(LedgerEntry::receipt));
         }
     }
 

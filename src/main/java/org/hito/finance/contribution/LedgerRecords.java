@@ -86,12 +86,21 @@ class LedgerRecords implements RecordDeclaration {
                 .time("pledgedAt", "it.promised_at")
                 .date("pledgedOn", "coalesce(it.pledged_on, (it.promised_at AT TIME ZONE :zone)::date)")
                 .decimal("writtenOff", "it.written_off")
-                .computed("pledged", Type.DECIMAL, figures, it -> it.contribution()
-                        .pledged())
-                .computed("outstanding", Type.DECIMAL, figures, it -> it.contribution()
-                        .outstanding())
-                .computed("spentByProjects", Type.DECIMAL, figures, it -> it.balance()
-                        .shared())
+                .computed(
+                        "pledged",
+                        Type.DECIMAL,
+                        figures,
+                        it -> it.contribution().pledged())
+                .computed(
+                        "outstanding",
+                        Type.DECIMAL,
+                        figures,
+                        it -> it.contribution().outstanding())
+                .computed(
+                        "spentByProjects",
+                        Type.DECIMAL,
+                        figures,
+                        it -> it.balance().shared())
                 .computed("balance", Type.DECIMAL, figures, it -> it.balance().left());
     }
 

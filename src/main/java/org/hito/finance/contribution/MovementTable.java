@@ -38,8 +38,7 @@ class MovementTable {
 
     /** The receipts that came with the pledge's own form, annulled or not. They have no audit entry of their own. */
     List<Movement> byForm(UUID contribution) {
-        return jdbc.sql(
-                        """
+        return jdbc.sql("""
                         SELECT * FROM contribution_movement WHERE contribution = ? AND NOT undone AND told_by NOT IN (?, ?, ?)
                         ORDER BY day, recorded_at, id
                         """)
@@ -53,14 +52,10 @@ class MovementTable {
     }
 
     Set<UUID> transferHalves(UUID contribution) {
-        return jdbc.sql(
-                        """
+        return jdbc.sql("""
 SELECT id FROM contribution_movement it WHERE contribution = ? AND kind = 'RECEIVED'
   AND (transfer_receipt IS NOT NULL OR (SELECT true FROM contribution_movement t WHERE t.transfer_receipt = it.id LIMIT 1))
-""")
-                .param(contribution)
-                .query(UUID.class)
-                .set();
+""").param(contribution).query(UUID.class).set();
     }
 
     void add(Movement it) {
@@ -72,8 +67,7 @@ SELECT id FROM contribution_movement it WHERE contribution = ? AND kind = 'RECEI
      * @param additional whether it is the receipt of a transfer that comes on top of the pledge
      */
     void add(Movement it, @Nullable UUID transferReceipt, boolean additional) {
-        jdbc.sql(
-                        """
+        jdbc.sql("""
                         INSERT INTO contribution_movement
                           (id, contribution, kind, day, amount, concept, payee, contract_number, invoice_number, budget_line,
                            evidence, told_by, recorded_by, recorded_at, action, transfer_receipt, additional)

@@ -79,8 +79,7 @@ public class PledgeChanges {
                 currentUser.person(),
                 clock.instant(),
                 false);
-        jdbc.sql(
-                        """
+        jdbc.sql("""
                         INSERT INTO contribution_change
                           (id, contribution, kind, day, written_off, amount_before, due_before, terms_before, grounds, person, at, fields)
                         VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)

@@ -203,13 +203,17 @@ class PledgeCorrections implements Correctable<Contribution> {
             refuse("problem.contribution-currency", before, it -> true);
         }
         if (!terms.organisation().equals(before.organisation())) {
-            refuse("problem.contribution-transferred", before, it -> entries.counterpart(it)
-                    .isPresent());
+            refuse(
+                    "problem.contribution-transferred",
+                    before,
+                    it -> entries.counterpart(it).isPresent());
         }
         LocalDate pledgedOn = terms.pledgedOn();
         if (pledgedOn != null && !pledgedOn.equals(before.pledgedOn())) {
-            refuse("problem.contribution-earlier-movements", before, it -> it.day()
-                    .isBefore(pledgedOn));
+            refuse(
+                    "problem.contribution-earlier-movements",
+                    before,
+                    it -> it.day().isBefore(pledgedOn));
         }
         if (!Objects.equals(pledgedOn, before.pledgedOn()) || !Objects.equals(terms.due(), before.due())) {
             entryWarnings.checkDates(pledgedOn, terms.due());

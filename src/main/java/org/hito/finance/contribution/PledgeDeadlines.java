@@ -30,8 +30,7 @@ class PledgeDeadlines implements DeadlineSource {
                    WHERE c.id = p.contribution) AS title
                 FROM contribution_due p
                 WHERE (SELECT %s FROM contribution c WHERE c.id = p.contribution) IS NOT TRUE
-                """
-                .formatted(projects.endedCondition("c.project"));
+                """.formatted(projects.endedCondition("c.project"));
     }
 
     @Override

@@ -22,7 +22,11 @@ class RefundCorrections {
     /** @param receipt null unless it is a transfer */
     record Halves(LedgerEntry refund, @Nullable LedgerEntry receipt) {}
 
-    record Values(LocalDate day, BigDecimal amount, @Nullable List<String> evidence, @Nullable Boolean additional) {}
+    record Values(
+            LocalDate day,
+            BigDecimal amount,
+            @Nullable List<String> evidence,
+            @Nullable Boolean additional) {}
 
     private final LedgerEntries entries;
     private final Refunds refunds;

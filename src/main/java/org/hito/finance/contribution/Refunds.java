@@ -100,10 +100,16 @@ class Refunds {
     }
 
     Contribution submit(Contribution from, FormInput input) {
-        RefundForm form = input.validate(RefundForm.class, answers -> Stream.concat(
-                        check(from, answers.text("to").map(UUID::fromString).orElse(null), answers).stream(),
-                        replacedEntries.check(answers).stream())
-                .toList());
+        RefundForm form = input.validate(
+                RefundForm.class,
+                answers -> Stream.concat(
+                                check(
+                                        from,
+                                        answers.text("to").map(UUID::fromString).orElse(null),
+                                        answers)
+                                        .stream(),
+                                replacedEntries.check(answers).stream())
+                        .toList());
         Contribution to = form.to() == null ? null : lock(form.to());
         if (to != null) {
             requireReceiving(to);

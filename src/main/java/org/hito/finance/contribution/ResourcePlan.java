@@ -10,7 +10,11 @@ import org.jspecify.annotations.Nullable;
  * @param years the number of years for which resources are requested
  * @param firstYear the calendar year in which it was entered; null until it is stored
  */
-public record ResourcePlan(BigDecimal yearlyBudget, String currency, BigDecimal years, @Nullable Integer firstYear) {
+public record ResourcePlan(
+        BigDecimal yearlyBudget,
+        String currency,
+        BigDecimal years,
+        @Nullable Integer firstYear) {
 
     public ResourcePlan {
         yearlyBudget = NormalisedNumbers.number(yearlyBudget);

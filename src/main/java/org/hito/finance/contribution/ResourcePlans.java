@@ -59,8 +59,7 @@ public class ResourcePlans {
     /** Saving the same plan again changes nothing. */
     void save(UUID initiative, ResourcePlan plan) {
         Instant now = clock.instant();
-        int changedRows = jdbc.sql(
-                        """
+        int changedRows = jdbc.sql("""
                         INSERT INTO resource_plan (initiative, yearly_budget, currency, years, told_at) VALUES (?, ?, ?, ?, ?)
                         ON CONFLICT (initiative) DO UPDATE SET yearly_budget = excluded.yearly_budget, currency = excluded.currency,
                           years = excluded.years, told_at = excluded.told_at

@@ -34,7 +34,8 @@ import org.springframework.core.annotation.Order;
 class WriteOffPledge implements InputCommand<Contribution, WriteOffPledge.PledgeWriteOff, Contribution> {
 
     /** @param amount all that is outstanding, if it is absent */
-    public record PledgeWriteOff(@Nullable BigDecimal amount, @Nullable String grounds) {}
+    public record PledgeWriteOff(
+            @Nullable BigDecimal amount, @Nullable String grounds) {}
 
     private static final String AMOUNT = "amount";
     private static final int DECIMALS = 2;

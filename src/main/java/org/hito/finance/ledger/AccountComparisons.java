@@ -56,8 +56,7 @@ FROM (SELECT DISTINCT ON (source) source, c.initiative, c.last_day, c.agreed, c.
   FROM finance_comparison c, unnest(c.sources) source
   WHERE c.initiative = ANY (:initiatives) AND (:all OR source = ANY (:sources)) AND c.last_day IS NOT NULL AND %s
   ORDER BY source, c.last_day DESC, c.number DESC) latest
-"""
-                    .formatted(Annulments.annulledAfter(LedgerEntry.TYPE, "m.id", "latest.at"), IN_FORCE);
+""".formatted(Annulments.annulledAfter(LedgerEntry.TYPE, "m.id", "latest.at"), IN_FORCE);
 
     private final JdbcClient jdbc;
     private final MessageSource texts;
@@ -73,15 +72,13 @@ FROM (SELECT DISTINCT ON (source) source, c.initiative, c.last_day, c.agreed, c.
 
     /** The caller holds the initiative's import lock. A file that added nothing counts as long as the last import of its layout does. */
     public void add(ComparedFile file) {
-        jdbc.sql(
-                        """
+        jdbc.sql("""
 INSERT INTO finance_comparison (id, initiative, number, batch, layout, answers, sources, last_day, agreed, at)
 VALUES (:id, :initiative, (SELECT count(*) + 1 FROM finance_comparison WHERE initiative = :initiative),
   coalesce(CAST(:batch AS uuid), (SELECT c.batch FROM finance_comparison c
     WHERE c.initiative = :initiative AND c.layout = :layout AND %s ORDER BY c.number DESC LIMIT 1)),
   :layout, :answers, :sources, :lastDay, :agreed, :at)
-"""
-                                .formatted(IN_FORCE))
+""".formatted(IN_FORCE))
                 .param("id", UUID.randomUUID())
                 .param("initiative", file.initiative())
                 .param("batch", file.batch())

@@ -62,28 +62,23 @@ public class EntryOrigins {
     /** The contribution on which each imported row is recorded. A row that is recorded on several is left out. */
     public Map<FileLine, UUID> contributions(UUID initiative) {
         Map<FileLine, UUID> found = new HashMap<>();
-        jdbc.sql(
-                        """
+        jdbc.sql("""
 SELECT o.layout, o.row_hash, min(m.contribution::text)::uuid FROM finance_movement m JOIN finance_entry_origin o ON o.entry = m.id
 WHERE m.initiative = ? GROUP BY 1, 2 HAVING count(DISTINCT m.contribution) = 1
-""")
-                .param(initiative)
-                .query(row -> {
-                    found.put(new FileLine(row.getString(1), row.getString(2)), row.getObject(3, UUID.class));
-                });
+""").param(initiative).query(row -> {
+            found.put(new FileLine(row.getString(1), row.getString(2)), row.getObject(3, UUID.class));
+        });
         return found;
     }
 
     /** The contributions that have an imported expense, and the projects that have an imported shared one. */
     public Set<UUID> sourcesOfExpenses(UUID initiative) {
-        return RequestCache.read(new Sources(initiative), () -> jdbc.sql(
-                        """
+        return RequestCache.read(
+                new Sources(initiative),
+                () -> jdbc.sql("""
 SELECT DISTINCT coalesce(m.contribution, m.project) FROM finance_movement m JOIN finance_entry_origin o ON o.entry = m.id
 WHERE m.initiative = ? AND m.kind = 'SPENT'
-""")
-                .param(initiative)
-                .query(UUID.class)
-                .set());
+""").param(initiative).query(UUID.class).set());
     }
 
     private record Sources(UUID initiative) {}

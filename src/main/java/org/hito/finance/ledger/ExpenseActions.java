@@ -95,8 +95,7 @@ public class ExpenseActions {
     private record Offered(UUID initiative, @Nullable UUID stored) {}
 
     private List<Action> load(UUID initiative, @Nullable UUID stored) {
-        return jdbc.sql(
-                        """
+        return jdbc.sql("""
                         SELECT id, year, name FROM finance_action
                         WHERE initiative = :initiative AND (year >= :year - 1 AND NOT dropped OR id = CAST(:stored AS uuid))
                         ORDER BY abs(year - :year), year, name COLLATE "es-x-icu", id
@@ -110,17 +109,19 @@ public class ExpenseActions {
 
     /** By action, up to and including a day. An action without an expense in pesos is left out. */
     public Map<UUID, ActionTotal> totals(UUID initiative, LocalDate day) {
-        return RequestCache.read(new Totals(initiative, day), () -> jdbc
-                .sql(
-                        """
+        return RequestCache.read(
+                new Totals(initiative, day),
+                () ->
+                        jdbc
+                                .sql("""
                         SELECT action, sum(amount) AS amount, count(*) AS entries FROM finance_movement
                         WHERE initiative = ? AND action IS NOT NULL AND currency = ? AND day <= ? GROUP BY action
                         """)
-                .params(initiative, Spendings.CURRENCY, day)
-                .query(Rows.of(ActionTotal.class))
-                .list()
-                .stream()
-                .collect(Collectors.toMap(ActionTotal::action, it -> it)));
+                                .params(initiative, Spendings.CURRENCY, day)
+                                .query(Rows.of(ActionTotal.class))
+                                .list()
+                                .stream()
+                                .collect(Collectors.toMap(ActionTotal::action, it -> it)));
     }
 
     private record Totals(UUID initiative, LocalDate day) {}
@@ -136,8 +137,7 @@ public class ExpenseActions {
 
     /** The year's operating expenses, the expenses that name its actions, and its projects' expenses that name another year's. */
     public List<YearPart> parts(UUID initiative, int year, LocalDate until) {
-        return jdbc.sql(
-                        """
+        return jdbc.sql("""
 SELECT * FROM (
   SELECT a.year = :year AS own_action, extract(year FROM m.day) = :year AS in_year, m.project IS NOT NULL AS of_project,
     sum(m.amount) AS amount, count(*) AS entries
@@ -155,13 +155,9 @@ WHERE own_action OR in_year AND (own_action IS NOT NULL OR NOT of_project)
 
     /** Annulled and reassigned expenses count, because they stay on record with that action. */
     public boolean isNamed(UUID action) {
-        return jdbc.sql(
-                        """
+        return jdbc.sql("""
 SELECT EXISTS (SELECT FROM contribution_movement WHERE action = :action) OR EXISTS (SELECT FROM project_spending WHERE action = :action)
   OR EXISTS (SELECT FROM finance_assignment WHERE action = :action)
-""")
-                .param("action", action)
-                .query(Boolean.class)
-                .single();
+""").param("action", action).query(Boolean.class).single();
     }
 }

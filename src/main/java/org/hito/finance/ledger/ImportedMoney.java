@@ -24,9 +24,7 @@ public class ImportedMoney {
     }
 
     public Map<UUID, List<Sum>> of(Collection<UUID> batches) {
-        return jdbc
-                .sql(
-                        """
+        return jdbc.sql("""
                 SELECT it.batch, money.kind, money.currency, sum(money.amount) AS amount
                 FROM import_item it JOIN (
                     SELECT id, 'PLEDGED' AS kind, currency, amount FROM contribution
@@ -35,11 +33,7 @@ public class ImportedMoney {
                     UNION ALL SELECT id, 'SPENT', 'COP', amount FROM project_spending WHERE contribution IS NULL
                 ) money ON money.id = it.record
                 WHERE it.batch = ANY (?) AND it.replaced IS NULL GROUP BY 1, 2, 3 ORDER BY 2, 3
-                """)
-                .param(batches.toArray(UUID[]::new))
-                .query(Rows.of(Sum.class))
-                .list()
-                .stream()
+                """).param(batches.toArray(UUID[]::new)).query(Rows.of(Sum.class)).list().stream()
                 .collect(Collectors.groupingBy(Sum::batch));
     }
 }

@@ -75,10 +75,12 @@ public class LedgerEntries {
 
     /** Also finds an annulled entry. */
     public Optional<LedgerEntry> find(UUID id) {
-        return RequestCache.read(new One(id), () -> select("SELECT * FROM finance_movement_entered WHERE id = ?")
-                .param(id)
-                .query(ROW)
-                .optional());
+        return RequestCache.read(
+                new One(id),
+                () -> select("SELECT * FROM finance_movement_entered WHERE id = ?")
+                        .param(id)
+                        .query(ROW)
+                        .optional());
     }
 
     /** Like {@link #find}, for the team and auditors. For anybody else the entry does not exist. */
@@ -92,12 +94,14 @@ public class LedgerEntries {
     /** The other half of a transfer. */
     public Optional<LedgerEntry> counterpart(LedgerEntry entry) {
         return entry.receipt()
-                ? RequestCache.read(new Counterpart(entry.id()), () -> jdbc.sql(
-                                        "SELECT CASE WHEN id = :id THEN transfer_receipt ELSE id END FROM contribution_movement"
-                                                + " WHERE transfer_receipt = :id OR (id = :id AND transfer_receipt IS NOT NULL)")
-                                .param("id", entry.id())
-                                .query(UUID.class)
-                                .optional())
+                ? RequestCache.read(
+                                new Counterpart(entry.id()),
+                                () -> jdbc.sql(
+                                                "SELECT CASE WHEN id = :id THEN transfer_receipt ELSE id END FROM contribution_movement"
+                                                        + " WHERE transfer_receipt = :id OR (id = :id AND transfer_receipt IS NOT NULL)")
+                                        .param("id", entry.id())
+                                        .query(UUID.class)
+                                        .optional())
                         .flatMap(this::find)
                 : Optional.empty();
     }
@@ -109,8 +113,7 @@ public class LedgerEntries {
         if (contributions.isEmpty() && projects.isEmpty()) {
             return List.of();
         }
-        return select(
-                        """
+        return select("""
                         SELECT * FROM finance_movement WHERE contribution = ANY (?)
                         UNION SELECT * FROM finance_movement WHERE project = ANY (?)
                         """)
@@ -207,17 +210,17 @@ public class LedgerEntries {
 
     /** The sums of all pages. */
     public List<LedgerTotal> totals(@Nullable UUID initiative, LedgerFilter filter) {
-        String sql =
-                """
+        String sql = """
                 SELECT currency, project IS NOT NULL AS of_projects, count(*) AS entries,
                   coalesce(sum(amount) FILTER (WHERE kind = 'RECEIVED'), 0) AS received,
                   coalesce(sum(amount) FILTER (WHERE kind = 'SPENT'), 0) AS spent
                 %s GROUP BY 1, 2 ORDER BY 1, 2
-                """
-                        .formatted(from(initiative, filter));
-        return RequestCache.read(new Totals(initiative, filter), () -> bind(jdbc.sql(sql), initiative, filter)
-                .query(Rows.of(LedgerTotal.class))
-                .list());
+                """.formatted(from(initiative, filter));
+        return RequestCache.read(
+                new Totals(initiative, filter),
+                () -> bind(jdbc.sql(sql), initiative, filter)
+                        .query(Rows.of(LedgerTotal.class))
+                        .list());
     }
 
     private record Totals(@Nullable UUID initiative, LedgerFilter filter) {}
@@ -235,8 +238,7 @@ public class LedgerEntries {
                     ELSE (SELECT true FROM contribution_movement t WHERE t.transfer_receipt = m.id LIMIT 1) IS NOT NULL END AS transfer
                 FROM (%s) m LEFT JOIN organisation_view o ON o.id = m.organisation
                 LEFT JOIN initiative_view i ON i.id = m.initiative LEFT JOIN finance_project p ON p.id = m.project
-                """
-                .formatted(rows);
+                """.formatted(rows);
     }
 
     private static String from(@Nullable UUID initiative, LedgerFilter filter) {

@@ -12,27 +12,38 @@ import org.springframework.format.annotation.DateTimeFormat;
 
 /** The criteria that filter a list of receipts and expenses. A null component does not filter. */
 public record LedgerFilter(
-        @Parameter(description = "Only entries dated in this calendar year") @Nullable Integer year,
+        @Parameter(description = "Only entries dated in this calendar year") @Nullable
+        Integer year,
+
         Movement.@Nullable Kind kind,
-        @Parameter(description = "Only the entries of operations, or only those of projects") @Nullable Funds funds,
+
+        @Parameter(description = "Only the entries of operations, or only those of projects") @Nullable
+        Funds funds,
+
         @Nullable UUID project,
         @Nullable UUID contribution,
+
         @Parameter(
-                        description =
-                                "Text in the concept, contributor, payee, contract, invoice or budget line, or an exact amount")
-                @Nullable
-                String q,
-        @Parameter(description = "`true` lists the annulled entries instead") @Nullable Boolean annulled,
+                description =
+                        "Text in the concept, contributor, payee, contract, invoice or budget line, or an exact amount")
+        @Nullable
+        String q,
+
+        @Parameter(description = "`true` lists the annulled entries instead") @Nullable
+        Boolean annulled,
+
         @Parameter(description = "Only entries dated on or after this day")
-                @DateTimeFormat(iso = DateTimeFormat.ISO.DATE)
-                @Nullable
-                LocalDate from,
+        @DateTimeFormat(iso = DateTimeFormat.ISO.DATE)
+        @Nullable
+        LocalDate from,
+
         @Parameter(description = "Only entries dated on or before this day")
-                @DateTimeFormat(iso = DateTimeFormat.ISO.DATE)
-                @Nullable
-                LocalDate to,
+        @DateTimeFormat(iso = DateTimeFormat.ISO.DATE)
+        @Nullable
+        LocalDate to,
+
         @Parameter(description = "`true` lists only the expenses that name no plan action") @Nullable
-                Boolean unassigned) {
+        Boolean unassigned) {
 
     public enum Funds {
         OPERATIONS,

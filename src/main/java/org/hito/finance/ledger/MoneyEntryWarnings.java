@@ -52,8 +52,7 @@ public class MoneyEntryWarnings {
      * @param source the id of its contribution, or of its project if it is a shared expense
      */
     public void checkMovement(UUID initiative, UUID source, Movement.Kind kind, BigDecimal amount, String currency) {
-        jdbc.sql(
-                        """
+        jdbc.sql("""
                         SELECT percentile_disc(0.5) WITHIN GROUP (ORDER BY amount) FROM (
                           SELECT amount, coalesce(contribution, project) = ? AS own FROM finance_movement
                           WHERE initiative = ? AND kind = ? AND currency = ? AND amount > 0) m
@@ -67,8 +66,7 @@ public class MoneyEntryWarnings {
 
     /** @param except the pledge itself, if it is being corrected */
     public void checkPledge(UUID initiative, @Nullable UUID except, BigDecimal amount, String currency) {
-        jdbc.sql(
-                        """
+        jdbc.sql("""
                         SELECT percentile_disc(0.5) WITHIN GROUP (ORDER BY amount) FROM contribution_now
                         WHERE initiative = ? AND currency = ? AND amount > 0 AND withdrawn_at IS NULL AND id IS DISTINCT FROM ?::uuid
                         HAVING count(*) >= ?

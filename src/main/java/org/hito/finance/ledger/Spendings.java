@@ -42,8 +42,7 @@ public class Spendings {
     /** Newest first. */
     public PageOf<Spending> page(UUID project, @Nullable String after, int limit) {
         Cursor cursor = Cursor.parse(after, 2);
-        List<Spending> rows = jdbc.sql(
-                        """
+        List<Spending> rows = jdbc.sql("""
                         SELECT * FROM finance_project_expense WHERE project = :project
                           AND (:at::timestamptz IS NULL OR (recorded_at, id) < (:at::timestamptz, :id::uuid))
                         ORDER BY recorded_at DESC, id DESC LIMIT :rows
@@ -86,8 +85,7 @@ public class Spendings {
     }
 
     public void add(Spending spending) {
-        jdbc.sql(
-                        """
+        jdbc.sql("""
                         INSERT INTO project_spending
                           (id, project, amount, spent_on, concept, payee, contract_number, invoice_number, budget_line,
                            purpose, contribution, evidence, recorded_by, recorded_at, action)

@@ -26,12 +26,13 @@ public class ClosedYears {
 
     /** The years that are closed now, oldest first. */
     public List<ClosedYear> of(UUID initiative) {
-        return RequestCache.read(new Key(initiative), () -> jdbc.sql(
-                        "SELECT * FROM finance_closed_year it WHERE initiative = ? AND %s ORDER BY year"
+        return RequestCache.read(
+                new Key(initiative),
+                () -> jdbc.sql("SELECT * FROM finance_closed_year it WHERE initiative = ? AND %s ORDER BY year"
                                 .formatted(Annulments.notAnnulled(TYPE, "it.id")))
-                .param(initiative)
-                .query(ROW)
-                .list());
+                        .param(initiative)
+                        .query(ROW)
+                        .list());
     }
 
     private record Key(UUID initiative) {}

@@ -90,8 +90,7 @@ public class LateEntries implements RecordDeclaration {
 
     /** The entries as they are now, after any correction. Those from before the last end of a reopened project are not late any more. */
     public LateMoney of(UUID initiative, UUID project, Instant ended) {
-        return jdbc.sql(
-                        """
+        return jdbc.sql("""
 WITH RECURSIVE late (id) AS (
   SELECT entry FROM finance_late_entry WHERE initiative = ? AND at >= ?
   UNION SELECT a.replaced_by FROM late JOIN annulment a ON a.record = late.id AND a.type = 'movement')

@@ -10,4 +10,9 @@ import org.jspecify.annotations.Nullable;
  *
  * @param replacedBy the payment that corrects it, or null
  */
-public record AnnulledPayment(UUID id, LocalDate day, BigDecimal amount, String grounds, @Nullable UUID replacedBy) {}
+public record AnnulledPayment(
+        UUID id,
+        LocalDate day,
+        BigDecimal amount,
+        String grounds,
+        @Nullable UUID replacedBy) {}

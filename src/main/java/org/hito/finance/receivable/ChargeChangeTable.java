@@ -28,8 +28,7 @@ class ChargeChangeTable {
     }
 
     void add(ChargeChange it) {
-        jdbc.sql(
-                        """
+        jdbc.sql("""
                         INSERT INTO service_charge_change (id, delivery, kind, amount_before, pay_by_before, promised_for, grounds, person,
                           at)
                         VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?)

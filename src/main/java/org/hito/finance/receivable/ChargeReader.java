@@ -36,7 +36,8 @@ public class ChargeReader implements SubjectLoader<Charge> {
      *
      * @param statuses empty for all
      */
-    public record Filter(@Nullable UUID initiative, @Nullable UUID firm, Set<ChargeStatus> statuses) {}
+    public record Filter(
+            @Nullable UUID initiative, @Nullable UUID firm, Set<ChargeStatus> statuses) {}
 
     private final ChargeTable table;
     private final PaymentTable payments;

@@ -28,21 +28,18 @@ class ChargeTable {
     private static final String STATUS =
             "CASE WHEN c.paid >= c.amount THEN 'PAID' WHEN c.written_off THEN 'WRITTEN_OFF' WHEN c.pay_by < :today THEN 'OVERDUE' ELSE 'DUE' END";
 
-    private static final String CHARGES =
-            """
+    private static final String CHARGES = """
             (SELECT c.*, %s AS status
              FROM (SELECT d.*, i.name AS initiative_name, o.name AS firm, p.paid FROM finance_charge d
                    CROSS JOIN LATERAL (SELECT coalesce(sum(amount), 0) AS paid FROM finance_payment WHERE delivery = d.id) p
                    JOIN initiative_view i ON i.id = d.initiative JOIN organisation_view o ON o.id = d.organisation) c) charge
-            """
-                    .formatted(STATUS);
+            """.formatted(STATUS);
 
     /**
      * The same columns without the names of the firm and the initiative. PostgreSQL cannot estimate the rows per status, so
      * {@code OFFSET} forces it to join all rows before filtering.
      */
-    private static final String BRIEF =
-            """
+    private static final String BRIEF = """
             (SELECT c.*, %s AS status
              FROM (SELECT d.*, coalesce(p.paid, 0) AS paid FROM finance_charge d
                LEFT JOIN (SELECT delivery, sum(amount) AS paid FROM finance_payment GROUP BY delivery) p ON p.delivery = d.id
@@ -61,7 +58,11 @@ class ChargeTable {
      * @param firm null for all
      * @param statuses empty for all
      */
-    record Filter(@Nullable UUID initiative, boolean seen, @Nullable UUID firm, Set<ChargeStatus> statuses) {}
+    record Filter(
+            @Nullable UUID initiative,
+            boolean seen,
+            @Nullable UUID firm,
+            Set<ChargeStatus> statuses) {}
 
     private final JdbcClient jdbc;
     private final InitiativeAccess access;
@@ -76,10 +77,12 @@ class ChargeTable {
     }
 
     Optional<Charge> find(UUID delivery) {
-        return RequestCache.read(new One(delivery), () -> statement("SELECT * FROM " + CHARGES + " WHERE id = :id")
-                .param("id", delivery)
-                .query(ROW)
-                .optional());
+        return RequestCache.read(
+                new One(delivery),
+                () -> statement("SELECT * FROM " + CHARGES + " WHERE id = :id")
+                        .param("id", delivery)
+                        .query(ROW)
+                        .optional());
     }
 
     private record One(UUID delivery) {}
@@ -111,13 +114,11 @@ class ChargeTable {
 
     /** The earliest due date comes first. Names are looked up only for the rows of a page. */
     SqlSource<Charge> source(Filter filter) {
-        String select =
-                """
+        String select = """
                 SELECT charge.*, (SELECT name FROM initiative_view i WHERE i.id = charge.initiative) AS initiative_name,
                   (SELECT name FROM organisation_view o WHERE o.id = charge.organisation) AS firm
                 FROM %s
-                """
-                        .formatted(brief(filter));
+                """.formatted(brief(filter));
         return SqlSource.of(jdbc, select, ROW)
                 .bind(it -> bind(it.param("today", calendar.today()), filter))
                 .alwaysExact()

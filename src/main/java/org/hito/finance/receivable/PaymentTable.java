@@ -37,8 +37,7 @@ class PaymentTable {
 
     /** The annulled payments of a charge, oldest first. */
     List<AnnulledPayment> annulled(UUID delivery) {
-        return jdbc.sql(
-                        """
+        return jdbc.sql("""
                         SELECT p.id, p.day, p.amount, a.grounds, a.replaced_by FROM service_payment p
                         JOIN annulment a ON a.record = p.id AND a.type = ? WHERE p.delivery = ? ORDER BY a.at, p.id
                         """)
@@ -48,8 +47,7 @@ class PaymentTable {
     }
 
     void add(Payment it) {
-        jdbc.sql(
-                        """
+        jdbc.sql("""
                         INSERT INTO service_payment (id, delivery, day, amount, evidence, recorded_by, recorded_at)
                         VALUES (?, ?, ?, ?, ?, ?, ?)
                         """)

@@ -11,8 +11,7 @@ import org.springframework.stereotype.Component;
 @Component
 class ReceivableLiveTables implements RecordDeclaration {
 
-    private static final String CHARGES =
-            """
+    private static final String CHARGES = """
             (SELECT d.*, (SELECT coalesce(sum(amount), 0) FROM finance_payment WHERE delivery = d.id) AS paid FROM finance_charge d) it
             """;
 

@@ -6,4 +6,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The form data for recording a firm's payment. */
-record RecordPaymentForm(LocalDate day, BigDecimal amount, List<String> evidence, @Nullable String grounds) {}
+record RecordPaymentForm(
+        LocalDate day,
+        BigDecimal amount,
+        List<String> evidence,
+        @Nullable String grounds) {}

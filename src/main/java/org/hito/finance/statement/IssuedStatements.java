@@ -47,14 +47,12 @@ public class IssuedStatements {
     private static final String NOT_FOUND = "problem.statement-not-found";
     private static final Rows<IssuedStatement> ROW = Rows.of(IssuedStatement.class);
 
-    private static final String READABLE =
-            """
+    private static final String READABLE = """
             SELECT id, number, organisation, first_day, last_day, initiatives, chosen,
               pdf_sha256, xlsx_sha256, json_sha256, person, at, NOT (%s) AS annulled
             FROM finance_statement it
             WHERE NOT EXISTS (SELECT 1 FROM initiative_view i WHERE i.id = ANY (it.initiatives) AND (%s) IS NOT TRUE)
-            """
-                    .formatted(NOT_ANNULLED, InitiativeAccess.READABLE);
+            """.formatted(NOT_ANNULLED, InitiativeAccess.READABLE);
 
     private final JdbcClient jdbc;
     private final JsonMapper json;
@@ -163,8 +161,7 @@ public class IssuedStatements {
     }
 
     private void insert(IssuedStatement it, String figures, String reported) {
-        jdbc.sql(
-                        """
+        jdbc.sql("""
                         INSERT INTO finance_statement (id, number, organisation, first_day, last_day, initiatives,
                           chosen, figures, reported, pdf_sha256, xlsx_sha256, json_sha256, person, at)
                         VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)

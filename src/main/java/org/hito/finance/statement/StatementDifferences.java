@@ -109,8 +109,7 @@ public class StatementDifferences {
     }
 
     private List<Touched> touched(List<Pledge> pledges) {
-        return jdbc.sql(
-                        """
+        return jdbc.sql("""
                         SELECT id, greatest(promised_at,
                           (SELECT max(at) FROM contribution_change WHERE contribution = c.id AND kind = 'CORRECTED'),
                           (SELECT max(m.recorded_at) FROM finance_movement m WHERE m.contribution = c.id
@@ -137,17 +136,14 @@ public class StatementDifferences {
 
     private Map<UUID, BigDecimal> outstandingInFile(ReportedFigures statement) {
         Map<UUID, BigDecimal> amounts = new HashMap<>();
-        jdbc.sql(
-                        """
+        jdbc.sql("""
 SELECT (account ->> 'id')::uuid, (account ->> 'outstanding')::numeric
 FROM finance_statement s JOIN finance_statement_file f ON f.statement = s.id AND f.format = 'JSON',
   jsonb_array_elements(convert_from(f.content, 'UTF8')::jsonb -> 'contributions') account
 WHERE s.number = ?
-""")
-                .param(statement.number())
-                .query(row -> {
-                    amounts.put(row.getObject(1, UUID.class), row.getBigDecimal(2));
-                });
+""").param(statement.number()).query(row -> {
+            amounts.put(row.getObject(1, UUID.class), row.getBigDecimal(2));
+        });
         return amounts;
     }
 }

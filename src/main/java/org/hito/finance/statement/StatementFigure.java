@@ -22,7 +22,11 @@ record StatementFigure(Key key, UUID initiative, String purpose, BigDecimal amou
      * @param day null, like the concept, for a figure that is no line
      */
     record Key(
-            UUID contribution, FigureKind kind, String currency, @Nullable LocalDate day, @Nullable String concept) {}
+            UUID contribution,
+            FigureKind kind,
+            String currency,
+            @Nullable LocalDate day,
+            @Nullable String concept) {}
 
     /** The figures of these accounts. Lines with the same key are added up. */
     static Map<Key, StatementFigure> of(List<StatementAccount> accounts) {

@@ -83,25 +83,21 @@ public class StatementNotifications {
     }
 
     private List<Funder> funders(UUID initiative) {
-        return jdbc.sql(
-                        """
+        return jdbc.sql("""
                         SELECT DISTINCT o.id, o.name
                         FROM finance_statement it JOIN organisation_view o ON o.id = it.organisation
                         WHERE it.initiatives @> ARRAY[?::uuid] AND %s
-                        """
-                                .formatted(IssuedStatements.NOT_ANNULLED))
+                        """.formatted(IssuedStatements.NOT_ANNULLED))
                 .param(initiative)
                 .query(Rows.of(Funder.class))
                 .list();
     }
 
     private boolean issuedSince(UUID initiative, LocalDate day) {
-        return jdbc.sql(
-                        """
+        return jdbc.sql("""
                         SELECT EXISTS (SELECT 1 FROM finance_statement it
                           WHERE initiatives @> ARRAY[?::uuid] AND last_day >= ? AND %s)
-                        """
-                                .formatted(IssuedStatements.NOT_ANNULLED))
+                        """.formatted(IssuedStatements.NOT_ANNULLED))
                 .params(initiative, day)
                 .query(Boolean.class)
                 .single();

@@ -53,8 +53,7 @@ public class StatementQueries {
     }
 
     private JdbcClient.StatementSpec select(UUID funder, String condition, int limit) {
-        return jdbc.sql(
-                        """
+        return jdbc.sql("""
                         SELECT id, initiative, project, purpose, in_kind, signed, until, evidence, currency, amount,
                           coalesce(pledged_on, (promised_at AT TIME ZONE :zone)::date) AS pledged_on,
                           (%s AT TIME ZONE :zone)::date AS ended_on,
@@ -63,8 +62,7 @@ public class StatementQueries {
                           (withdrawn_at AT TIME ZONE :zone)::date AS withdrawn_on
                         FROM contribution_now it WHERE organisation = :funder AND %s
                         ORDER BY promised_at, purpose, id LIMIT :limit
-                        """
-                                .formatted(Contributions.ENDED_AT, condition))
+                        """.formatted(Contributions.ENDED_AT, condition))
                 .param("zone", calendar.zone().getId())
                 .param("funder", funder)
                 .param("limit", limit);

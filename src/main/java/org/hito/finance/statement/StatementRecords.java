@@ -49,8 +49,7 @@ class StatementRecords implements RecordDeclaration {
             .audited("issuedAt", "at", IssuedStatement::at)
             .recordedBy("person");
 
-    private static final String CONTENT =
-            """
+    private static final String CONTENT = """
             SELECT s.id AS "issuedStatement", s.organisation, f.*,
               encode(sha256(convert_to(s.figures || s.reported, 'UTF8')), 'hex') AS "figuresHash"
             FROM finance_statement s CROSS JOIN LATERAL (
@@ -61,8 +60,7 @@ class StatementRecords implements RecordDeclaration {
             """;
 
     /** The page is the funder's, which a merge changes, so the statement alone identifies its annulment. */
-    private static final String ANNULMENTS =
-            """
+    private static final String ANNULMENTS = """
             SELECT a.record AS annulled, s.organisation, a.grounds, a.at AS "annulledAt", a.person AS actor
             FROM annulment a JOIN finance_statement s ON s.id = a.record WHERE a.type = 'statement'
             """;

@@ -13,13 +13,16 @@ import org.springframework.web.util.UriComponentsBuilder;
 /** The filter that selects the period and the contributions of a funder's financial statement. A null component sets no limit. */
 public record StatementScope(
         @Parameter(description = "First day of the period") @DateTimeFormat(iso = DateTimeFormat.ISO.DATE) @Nullable
-                LocalDate from,
+        LocalDate from,
+
         @Parameter(description = "Last day of the period") @DateTimeFormat(iso = DateTimeFormat.ISO.DATE) @Nullable
-                LocalDate to,
+        LocalDate to,
+
         @Parameter(description = "Only the contributions to this initiative and its projects") @Nullable
-                UUID initiative,
+        UUID initiative,
+
         @Parameter(description = "Only these contributions, such as those of one agreement") @Nullable
-                List<UUID> contribution) {
+        List<UUID> contribution) {
 
     /** The chosen contributions; empty for all. */
     public List<UUID> chosen() {

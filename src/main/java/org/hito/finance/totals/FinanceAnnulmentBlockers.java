@@ -28,8 +28,7 @@ class FinanceAnnulmentBlockers implements InitiativeDependents {
 
     @Override
     public List<Dependent> of(UUID initiative) {
-        return jdbc.sql(
-                        """
+        return jdbc.sql("""
                         SELECT 'contribution' AS type, id, contributor AS name, amount, currency, '/contributions/' || id AS path
                         FROM contribution_now WHERE initiative = :initiative AND withdrawn_at IS NULL
                         UNION ALL

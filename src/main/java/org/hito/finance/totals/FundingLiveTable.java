@@ -23,8 +23,7 @@ class FundingLiveTable implements RecordDeclaration {
 
     private static final String SEPARATOR = ":";
 
-    private static final String ROWS =
-            """
+    private static final String ROWS = """
             (SELECT initiative, currency FROM contribution_now WHERE withdrawn_at IS NULL
              UNION SELECT initiative, currency FROM resource_plan
              UNION SELECT initiative, currency FROM finance_movement WHERE contribution IS NULL) it
@@ -49,10 +48,16 @@ class FundingLiveTable implements RecordDeclaration {
                 .computed("spent", Type.DECIMAL, totals, it -> it.operating().spent())
                 .computed("gap", Type.DECIMAL, totals, CurrencyTotals::gap)
                 .computed("overdue", Type.DECIMAL, totals, CurrencyTotals::overdue)
-                .computed("projectFunds", Type.DECIMAL, totals, it -> it.projects()
-                        .promised())
-                .computed("projectSpent", Type.DECIMAL, totals, it -> it.projects()
-                        .spent());
+                .computed(
+                        "projectFunds",
+                        Type.DECIMAL,
+                        totals,
+                        it -> it.projects().promised())
+                .computed(
+                        "projectSpent",
+                        Type.DECIMAL,
+                        totals,
+                        it -> it.projects().spent());
         return List.of(RecordType.withoutTable("funding-totals")
                 .readableBy(ReadRule.READERS)
                 .liveTable(table));

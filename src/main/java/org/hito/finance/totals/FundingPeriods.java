@@ -162,7 +162,8 @@ public class FundingPeriods {
                 .map(MovementSum::year)
                 .distinct()
                 .collect(Collectors.toMap(
-                        it -> it, year -> FundingPeriod.of(year, null, false, List.of(), movements, today, () -> false)
+                        it -> it,
+                        year -> FundingPeriod.of(year, null, false, List.of(), movements, today, () -> false)
                                 .cash()));
     }
 
@@ -197,20 +198,21 @@ public class FundingPeriods {
     }
 
     private Map<UUID, List<MovementSum>> movements(Collection<UUID> initiatives, LocalDate day) {
-        return RequestCache.read(new Key(Set.copyOf(initiatives), day), () -> jdbc
-                .sql(
-                        """
+        return RequestCache.read(
+                new Key(Set.copyOf(initiatives), day),
+                () -> jdbc
+                        .sql("""
                         SELECT initiative, contribution, project, kind, extract(year FROM day)::int AS year,
                           currency, budget_line, cash, amount < 0 AS refund, additional, sum(amount) AS amount, count(*) AS entries
                         FROM finance_movement WHERE initiative = ANY (CAST((SELECT ?) AS uuid[])) AND (day <= ? OR ?)
                         GROUP BY 1, 2, 3, 4, 5, 6, 7, 8, 9, 10 ORDER BY budget_line COLLATE "C"
                         """)
-                .param(initiatives.toArray(UUID[]::new))
-                .params(day, !day.isBefore(calendar.today()))
-                .query(Rows.of(MovementSum.class))
-                .list()
-                .stream()
-                .collect(Collectors.groupingBy(MovementSum::initiative)));
+                        .param(initiatives.toArray(UUID[]::new))
+                        .params(day, !day.isBefore(calendar.today()))
+                        .query(Rows.of(MovementSum.class))
+                        .list()
+                        .stream()
+                        .collect(Collectors.groupingBy(MovementSum::initiative)));
     }
 
     private record Key(Set<UUID> initiatives, LocalDate day) {}

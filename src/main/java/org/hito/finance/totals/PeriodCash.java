@@ -67,8 +67,9 @@ public record PeriodCash(
                         .map(Contribution::outstanding)),
                 sum(net(toDate.stream().filter(earlier)).map(held)),
                 sum(within.stream().filter(MovementSum::receipt).map(MovementSum::amount)),
-                sum(within.stream().filter(MovementSum::refund).map(it -> it.amount()
-                        .negate())),
+                sum(within.stream()
+                        .filter(MovementSum::refund)
+                        .map(it -> it.amount().negate())),
                 sum(within.stream().filter(it -> !it.receipt()).map(MovementSum::amount)),
                 sum(net(toDate.stream()).map(held)),
                 sum(net(toDate.stream()).map(it -> held.apply(it).subtract(it))));

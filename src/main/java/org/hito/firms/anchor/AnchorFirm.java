@@ -25,7 +25,11 @@ public record AnchorFirm(
      * @param yearly Colombian pesos per year; null if unknown or if no money is involved
      */
     @Schema(name = "Pull")
-    public record LinkedFirm(Need.Firm firm, PullKind kind, @Nullable String what, @Nullable BigDecimal yearly) {}
+    public record LinkedFirm(
+            Need.Firm firm,
+            PullKind kind,
+            @Nullable String what,
+            @Nullable BigDecimal yearly) {}
 
     /** Returns the sum of the known amounts, in pesos per year. */
     @JsonProperty

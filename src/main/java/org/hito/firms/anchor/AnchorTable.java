@@ -15,8 +15,7 @@ class AnchorTable {
 
     private static final Rows<AnchorFirm> ROW = Rows.of(AnchorFirm.class);
 
-    private static final String SELECT =
-            """
+    private static final String SELECT = """
             SELECT a.*, o.id AS firm_id, o.name AS firm_name,
               (SELECT coalesce(json_agg(json_build_object('firm', json_build_object('id', f.id, 'name', f.name), 'kind', p.kind,
                 'what', p.what, 'yearly', p.yearly) ORDER BY p.position), '[]')
@@ -44,12 +43,10 @@ class AnchorTable {
 
     /** Returns the current versions, in any initiative, in which the firm is the anchor or a linked firm. */
     List<AnchorFirm> withFirm(UUID organisation) {
-        return jdbc.sql(SELECT
-                        + """
+        return jdbc.sql(SELECT + """
                          WHERE (a.organisation = :firm OR EXISTS (SELECT 1 FROM business_pull
                            WHERE anchor = a.id AND version = a.version AND organisation = :firm))
-                        """
-                        + LAST)
+                        """ + LAST)
                 .param("firm", organisation)
                 .query(ROW)
                 .list();
@@ -66,8 +63,7 @@ class AnchorTable {
     /** If two users change the same version, the second gets a conflict error. */
     void add(AnchorFirm it) {
         try {
-            jdbc.sql(
-                            """
+            jdbc.sql("""
                             INSERT INTO business_anchor (id, version, initiative, organisation, person, at)
                             VALUES (?, ?, ?, ?, ?, ?)
                             """)
@@ -83,8 +79,7 @@ class AnchorTable {
         }
         for (int i = 0; i < it.pulls().size(); i++) {
             AnchorFirm.LinkedFirm linkedFirm = it.pulls().get(i);
-            jdbc.sql(
-                            """
+            jdbc.sql("""
                             INSERT INTO business_pull (anchor, version, position, organisation, kind, what, yearly)
                             VALUES (?, ?, ?, ?, ?, ?, ?)
                             """)

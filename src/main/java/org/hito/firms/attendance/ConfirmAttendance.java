@@ -41,7 +41,8 @@ class ConfirmAttendance implements ButtonCommand<Upload, ConfirmAttendance.Impor
      * @param present the firms that were marked as present
      * @param batch annuls the import at {@code /api/records/import/<id>/annul}
      */
-    public record ImportedAttendance(UUID event, int present, @JsonProperty("import") UUID batch) {}
+    public record ImportedAttendance(
+            UUID event, int present, @JsonProperty("import") UUID batch) {}
 
     private final AttendanceImporter importer;
     private final AttendanceMatcher matcher;

@@ -75,13 +75,10 @@ class CommitmentRecords implements RecordDeclaration {
                 .page("/commitments/{id}")
                 .titledByNameOf("actor", "actor")
                 .otherLinks(this::links)
-                .shownOn(PageContent.compared(
-                        "/initiatives/{id}/commitments",
-                        """
+                .shownOn(PageContent.compared("/initiatives/{id}/commitments", """
                                 SELECT 'initiative:' || a.initiative, a.organisation::text
                                 FROM actor_commitment c JOIN actor a ON a.id = c.actor WHERE c.initiative = :id
-                                """,
-                        "organisation"))
+                                """, "organisation"))
                 .comparedBy(this::comparisons));
     }
 
@@ -127,8 +124,7 @@ class CommitmentRecords implements RecordDeclaration {
                                 List.of(COMMITMENT),
                                 List.of(ORGANISATION),
                                 Match.COPY,
-                                of(
-                                        """
+                                of("""
                                         SELECT c.id AS commitment, c.initiative, a.organisation
                                         FROM actor_commitment c LEFT JOIN actor a ON a.id = c.actor WHERE c.actor IS NOT NULL OR NOT c.dropped
                                         """),
@@ -140,8 +136,7 @@ class CommitmentRecords implements RecordDeclaration {
                         List.of(COMMITMENT),
                         List.of(STATUS, "hours", "amount", "words"),
                         Match.EACH,
-                        of(
-                                """
+                        of("""
                                 SELECT r.commitment, c.initiative, r.hours, r.amount, r.words,
                                   CASE r.kept WHEN 'YES' THEN 'KEPT' WHEN 'PARTLY' THEN 'PARTLY_KEPT' WHEN 'NO' THEN 'NOT_KEPT' ELSE r.kept END AS status
                                 FROM business_commitment_result r JOIN actor_commitment c ON c.id = r.commitment ORDER BY r.number

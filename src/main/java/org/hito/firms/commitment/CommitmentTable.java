@@ -36,23 +36,16 @@ class CommitmentTable {
 
     /** Returns the latest result of each commitment that has one. */
     Map<UUID, Result> results(Collection<UUID> commitments) {
-        return jdbc
-                .sql(
-                        """
+        return jdbc.sql("""
                         SELECT DISTINCT ON (commitment) commitment, kept AS result_kept, hours AS result_hours,
                           amount AS result_amount, words AS result_words, person AS result_person, at AS result_at
                         FROM business_commitment_result WHERE commitment = ANY (?) ORDER BY commitment, number DESC
-                        """)
-                .param(commitments.toArray(UUID[]::new))
-                .query(TOLD)
-                .list()
-                .stream()
+                        """).param(commitments.toArray(UUID[]::new)).query(TOLD).list().stream()
                 .collect(Collectors.toMap(ResultRow::commitment, ResultRow::result));
     }
 
     void add(UUID commitment, Result it) {
-        jdbc.sql(
-                        """
+        jdbc.sql("""
                         INSERT INTO business_commitment_result (id, commitment, kept, hours, amount, words, person, at)
                         VALUES (?, ?, ?, ?, ?, ?, ?, ?)
                         """)
@@ -69,18 +62,14 @@ class CommitmentTable {
 
     /** Returns the commitments past their end date that have neither a result nor a check. */
     List<Due> due(LocalDate today) {
-        return jdbc.sql(
-                        """
+        return jdbc.sql("""
                         SELECT c.id AS commitment, c.initiative FROM actor_commitment_view c
                         JOIN initiative_view i ON i.id = c.initiative JOIN actor_view a ON a.id = c.actor
                         WHERE c.until < ? AND NOT c.dropped AND i.status NOT IN ('ON_HOLD', 'CLOSED')
                           AND NOT EXISTS (SELECT 1 FROM business_commitment_result r WHERE r.commitment = c.id)
                           AND NOT EXISTS (SELECT 1 FROM business_commitment_asked q WHERE q.commitment = c.id)
                         ORDER BY c.initiative, lower(a.name), c.position
-                        """)
-                .param(today)
-                .query(DUE)
-                .list();
+                        """).param(today).query(DUE).list();
     }
 
     /** Returns false if another instance has already started a check for one of them. */

@@ -7,7 +7,11 @@ import org.jspecify.annotations.Nullable;
  * everything except the action and the reason is null.
  */
 record CorrectContactForm(
-        Action action, @Nullable String firm, @Nullable String other, @Nullable String agreed, String grounds) {
+        Action action,
+        @Nullable String firm,
+        @Nullable String other,
+        @Nullable String agreed,
+        String grounds) {
 
     enum Action {
         CORRECT,

@@ -35,8 +35,7 @@ class DealRecords implements RecordDeclaration {
     private static final String WITH_ENCOUNTER = "encounter_deal it LEFT JOIN encounter e ON e.id = it.encounter ";
     private static final String INITIATIVE = "coalesce(it.initiative, e.initiative)";
     private static final String PAGE = "/initiatives/{" + INITIATIVE + "}/deals";
-    private static final String DEAL_TERMS =
-            """
+    private static final String DEAL_TERMS = """
             'seller', t.seller, 'buyer', t.buyer, 'buyerName', t.buyer_name, 'what', t.what, 'amount', t.amount, 'currency', t.currency, 'day', t.day
             """;
 
@@ -164,12 +163,10 @@ class DealRecords implements RecordDeclaration {
     }
 
     private Comparison directDeals() {
-        String query =
-                """
+        String query = """
                 SELECT t.id AS deal, t.initiative, jsonb_build_object(%s, 'dealChannel', t.channel) AS "terms:json"
                 FROM encounter_deal t WHERE t.encounter IS NULL
-                """
-                        .formatted(DEAL_TERMS);
+                """.formatted(DEAL_TERMS);
         return new Comparison(
                         DealAuditWriter.DEAL,
                         Set.of(

@@ -21,24 +21,22 @@ class DealTable {
     private static final Rows<AgreedContact> CONTACT = Rows.of(AgreedContact.class);
     private static final Rows<Opinion> OPINION = Rows.of(Opinion.class);
 
-    private static final String DEALS =
-            """
+    private static final String DEALS = """
             SELECT d.id, d.encounter, s.id AS seller_id, s.name AS seller_name, b.id AS buyer_id, coalesce(b.name, d.buyer_name) AS buyer_name,
               d.what, d.amount, d.currency, d.day, d.question IS NOT NULL AS by_firm, d.at,
               coalesce(d.initiative, e.initiative) AS initiative, coalesce(d.channel, 'EVENT') AS channel, e.name AS encounter_name
             FROM encounter_deal d LEFT JOIN LATERAL (SELECT initiative, name FROM encounter WHERE id = d.encounter OFFSET 0) e ON true
             """
-                    + SurvivingOrganisationSql.join("s", "d.seller") + "LEFT "
-                    + SurvivingOrganisationSql.join("b", "d.buyer");
+            + SurvivingOrganisationSql.join("s", "d.seller") + "LEFT "
+            + SurvivingOrganisationSql.join("b", "d.buyer");
     private static final String NEWEST = " ORDER BY d.day DESC, d.at DESC, d.id";
 
-    private static final String CONTACTS =
-            """
+    private static final String CONTACTS = """
             SELECT c.id, f.id AS firm_id, f.name AS firm_name, b.id AS other_id, coalesce(b.name, c.other_name) AS other_name, c.agreed, c.at
             FROM encounter_contact c
             """
-                    + SurvivingOrganisationSql.join("f", "c.firm") + "LEFT "
-                    + SurvivingOrganisationSql.join("b", "c.other");
+            + SurvivingOrganisationSql.join("f", "c.firm") + "LEFT "
+            + SurvivingOrganisationSql.join("b", "c.other");
 
     private final JdbcClient jdbc;
 
@@ -51,10 +49,12 @@ class DealTable {
 
     /** Newest first, like the following queries. */
     List<Deal> of(UUID firmEventId) {
-        return RequestCache.read(new Of(firmEventId), () -> jdbc.sql(DEALS + " WHERE d.encounter = ?" + NEWEST)
-                .param(firmEventId)
-                .query(DEAL)
-                .list());
+        return RequestCache.read(
+                new Of(firmEventId),
+                () -> jdbc.sql(DEALS + " WHERE d.encounter = ?" + NEWEST)
+                        .param(firmEventId)
+                        .query(DEAL)
+                        .list());
     }
 
     private record Of(UUID encounter) {}
@@ -85,21 +85,16 @@ class DealTable {
     }
 
     List<Opinion> opinions(UUID initiative) {
-        return jdbc.sql(
-                        """
+        return jdbc.sql("""
                         SELECT q.organisation AS firm, o.content, o.at FROM encounter_opinion o JOIN business_question q ON q.id = o.question
                         WHERE q.initiative = ?
-                        """)
-                .param(initiative)
-                .query(OPINION)
-                .list();
+                        """).param(initiative).query(OPINION).list();
     }
 
     /** @param question the follow-up question that the firm answered with this deal, or null */
     void add(Deal it, @Nullable UUID question, @Nullable UUID person) {
         Counterparty buyer = it.buyer();
-        jdbc.sql(
-                        """
+        jdbc.sql("""
                         INSERT INTO encounter_deal (id, encounter, initiative, channel, seller, buyer, buyer_name, what, amount, currency, day, question, person, at)
                         VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)
                         """)
@@ -121,8 +116,7 @@ class DealTable {
     }
 
     void add(UUID firmEventId, AgreedContact it, UUID person) {
-        jdbc.sql(
-                        """
+        jdbc.sql("""
                         INSERT INTO encounter_contact (id, encounter, firm, other, other_name, agreed, person, at)
                         VALUES (?, ?, ?, ?, ?, ?, ?, ?)
                         """)
@@ -157,7 +151,8 @@ class DealTable {
 
     Optional<UUID> firmEventOfContact(UUID id) {
         return RequestCache.read(
-                new FirmEventOf(id), () -> jdbc.sql("SELECT encounter FROM encounter_contact WHERE id = ?")
+                new FirmEventOf(id),
+                () -> jdbc.sql("SELECT encounter FROM encounter_contact WHERE id = ?")
                         .param(id)
                         .query(UUID.class)
                         .optional());

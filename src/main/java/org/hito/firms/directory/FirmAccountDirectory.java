@@ -25,7 +25,8 @@ import org.springframework.stereotype.Component;
 public class FirmAccountDirectory implements SubjectLoader<FirmAccountDirectory.Participant> {
 
     /** The current user's firm in one initiative, with its listing if it has ever had one. */
-    public record Participant(Initiative initiative, UUID firm, @Nullable Listing listing) {
+    public record Participant(
+            Initiative initiative, UUID firm, @Nullable Listing listing) {
 
         public boolean isListed() {
             return listing != null && !listing.withdrawn();

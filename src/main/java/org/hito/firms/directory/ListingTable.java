@@ -30,13 +30,11 @@ class ListingTable {
             "SELECT s.initiative FROM actor_standing s WHERE s.standing IN ('PARTICIPANT', 'TO_DECIDE')";
 
     /** The one condition for appearing anywhere: it is the firm's latest listing, it is not withdrawn, and the firm participates. */
-    static final String LISTED =
-            """
+    static final String LISTED = """
             NOT it.withdrawn AND EXISTS (%s AND s.initiative = it.initiative AND s.organisation = it.organisation)
             AND NOT EXISTS (SELECT 1 FROM business_listing newer
               WHERE newer.initiative = it.initiative AND newer.organisation = it.organisation AND (newer.at, newer.id) > (it.at, it.id))
-            """
-                    .formatted(PARTICIPANTS);
+            """.formatted(PARTICIPANTS);
 
     private static final Rows<Listing> ROW = Rows.of(Listing.class);
     private static final String SELECT = "SELECT it.*, o.name AS firm, o.municipality FROM " + WITH_FIRM + " WHERE ";
@@ -66,9 +64,7 @@ class ListingTable {
     /** The listings that contain all search terms, by the firm's name. */
     PageOf<Listing> search(UUID initiative, String terms, @Nullable String after, int limit) {
         Cursor cursor = Cursor.parse(after, 2);
-        List<Listing> rows = jdbc.sql(
-                        SELECT + LISTED
-                                + """
+        List<Listing> rows = jdbc.sql(SELECT + LISTED + """
                         AND it.initiative = :initiative AND searchable_text(concat_ws(' ', o.name, o.municipality, it.offers, it.seeks)) LIKE ALL (:terms)
                         AND (:id::uuid IS NULL OR (searchable_text(o.name), it.id) > (searchable_text(:name::text), :id::uuid))
                         ORDER BY searchable_text(o.name), it.id LIMIT :rows
@@ -106,8 +102,7 @@ class ListingTable {
     Listing publish(UUID initiative, UUID firm, ListingForm form) {
         locks.lock(initiative);
         UUID id = latest(initiative, firm).map(Listing::id).orElseGet(UUID::randomUUID);
-        jdbc.sql(
-                        """
+        jdbc.sql("""
                         INSERT INTO business_listing (id, initiative, organisation, offers, seeks, website, agreement, agreed_on, withdrawn, person, at)
                         VALUES (?, ?, ?, ?, ?, ?, ?, ?, false, ?, ?)
                         ON CONFLICT (id) DO UPDATE SET offers = excluded.offers, seeks = excluded.seeks, website = excluded.website,

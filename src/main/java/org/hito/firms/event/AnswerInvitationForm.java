@@ -11,4 +11,7 @@ import org.jspecify.annotations.Nullable;
  * @param wish what the firm seeks or offers
  */
 public record AnswerInvitationForm(
-        @Nullable Reached reached, @Nullable GuestAnswer coming, @Nullable String who, @Nullable String wish) {}
+        @Nullable Reached reached,
+        @Nullable GuestAnswer coming,
+        @Nullable String who,
+        @Nullable String wish) {}

@@ -26,5 +26,8 @@ public record CheckInRequest(
      */
     @Schema(name = "SentMark")
     public record CheckInMark(
-            @Nullable String firm, @Nullable String name, @Nullable Boolean came, @Nullable Long ago) {}
+            @Nullable String firm,
+            @Nullable String name,
+            @Nullable Boolean came,
+            @Nullable Long ago) {}
 }

@@ -36,5 +36,6 @@ public record FirmEventChange(
      * @param before null if the field was empty
      */
     @Schema(name = "ChangedAnswer")
-    public record ChangedAnswer(String key, @Nullable String before, @Nullable String after) {}
+    public record ChangedAnswer(
+            String key, @Nullable String before, @Nullable String after) {}
 }

@@ -83,8 +83,7 @@ public class FirmEventChanges {
                 grounds.strip(),
                 currentUser.person(),
                 clock.instant());
-        jdbc.sql(
-                        """
+        jdbc.sql("""
                         INSERT INTO encounter_change (id, encounter, about, name, removed, answers, grounds, person, at)
                         VALUES (?, ?, ?, ?, ?, ?::jsonb, ?, ?, ?)
                         """)

@@ -152,10 +152,7 @@ class FirmEventRecords implements RecordDeclaration {
                                 List.of(ENCOUNTER, FirmEventAuditWriter.FIRM),
                                 List.of("coming"),
                                 COPY,
-                                rows.of(
-                                        "/encounters/{id}",
-                                        ENCOUNTER,
-                                        """
+                                rows.of("/encounters/{id}", ENCOUNTER, """
                                         SELECT g.encounter, g.firm AS organisation, e.initiative, g.answer AS coming
                                         FROM encounter_guest g JOIN encounter e ON e.id = g.encounter
                                         WHERE g.firm NOT IN (SELECT id FROM organisation WHERE merged_into IS NOT NULL

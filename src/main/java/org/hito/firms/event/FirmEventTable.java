@@ -32,8 +32,7 @@ class FirmEventTable {
     }
 
     void add(FirmEvent it) {
-        jdbc.sql(
-                        """
+        jdbc.sql("""
                         INSERT INTO encounter (id, initiative, kind, name, purpose, rules, agenda, place, first_day, last_day, status,
                           person, at)
                         VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)
@@ -55,23 +54,27 @@ class FirmEventTable {
     }
 
     Optional<FirmEvent> find(UUID id) {
-        return RequestCache.read(new Known(id), () -> jdbc.sql("SELECT * FROM encounter WHERE id = ?")
-                .param(id)
-                .query(ROW)
-                .optional());
+        return RequestCache.read(
+                new Known(id),
+                () -> jdbc.sql("SELECT * FROM encounter WHERE id = ?")
+                        .param(id)
+                        .query(ROW)
+                        .optional());
     }
 
     private record Known(UUID id) {}
 
     /** Returns the names by id. */
     Map<UUID, String> names(Collection<UUID> ids) {
-        return RequestCache.read(new NamesOf(Set.copyOf(ids)), () -> jdbc
-                .sql("SELECT id, name FROM encounter WHERE id = ANY (?)")
-                .param(ids.toArray(UUID[]::new))
-                .query((row, n) -> Map.entry(row.getObject(1, UUID.class), row.getString(2)))
-                .list()
-                .stream()
-                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue)));
+        return RequestCache.read(
+                new NamesOf(Set.copyOf(ids)),
+                () -> jdbc
+                        .sql("SELECT id, name FROM encounter WHERE id = ANY (?)")
+                        .param(ids.toArray(UUID[]::new))
+                        .query((row, n) -> Map.entry(row.getObject(1, UUID.class), row.getString(2)))
+                        .list()
+                        .stream()
+                        .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue)));
     }
 
     private record NamesOf(Set<UUID> ids) {}
@@ -94,8 +97,7 @@ class FirmEventTable {
     }
 
     List<FirmEvent> organised(UUID person, LocalDate from, LocalDate to) {
-        return jdbc.sql(
-                        """
+        return jdbc.sql("""
                         SELECT e.* FROM encounter e WHERE e.first_day <= :to AND e.last_day >= :from AND EXISTS (
                           SELECT 1 FROM hito_past.team_today t WHERE t.initiative = e.initiative AND t.person = :person AND t.role <> 'SECRETARY')
                         ORDER BY e.first_day, e.at, e.id
@@ -108,8 +110,7 @@ class FirmEventTable {
     }
 
     void change(FirmEvent it) {
-        jdbc.sql(
-                        """
+        jdbc.sql("""
                         UPDATE encounter SET name = ?, purpose = ?, rules = ?, agenda = ?, place = ?, first_day = ?, last_day = ?
                         WHERE id = ?
                         """)

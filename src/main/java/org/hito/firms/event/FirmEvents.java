@@ -69,9 +69,11 @@ public class FirmEvents implements SubjectLoader<FirmEvent> {
 
     /** Users without access get "not found". */
     public FirmEvent get(UUID id) {
-        return asOfReader.readExisting("encounter", "id", id, () -> table.find(id)
-                .filter(it -> sees(it.initiative()))
-                .orElseThrow(FirmEvents::notFound));
+        return asOfReader.readExisting(
+                "encounter",
+                "id",
+                id,
+                () -> table.find(id).filter(it -> sees(it.initiative())).orElseThrow(FirmEvents::notFound));
     }
 
     /** The permission to record what happened at the event, granted once it has begun. */

@@ -21,12 +21,10 @@ class GuestTable {
 
     private static final Rows<Guest> ROW = Rows.of(Guest.class);
 
-    private static final String SELECT =
-            """
+    private static final String SELECT = """
             SELECT DISTINCT ON (g.encounter, f.id) g.*, f.id AS firm_id, f.name AS firm_name
             FROM encounter_guest g
-            """
-                    + SurvivingOrganisationSql.join("f", "g.firm");
+            """ + SurvivingOrganisationSql.join("f", "g.firm");
     private static final String ORDER =
             " ORDER BY g.encounter, f.id, g.came DESC NULLS LAST, g.answered_at DESC NULLS LAST";
 
@@ -75,12 +73,10 @@ class GuestTable {
 
     /** The events that a firm attended or was invited to, unless they were called off. */
     List<Attendance> ofFirm(UUID firm) {
-        String sql =
-                """
+        String sql = """
                 SELECT it.*, e.initiative, e.kind, e.name, e.place, e.first_day
                 FROM (%s WHERE g.%s %s) it JOIN encounter e ON e.id = it.encounter WHERE e.status <> :off
-                """
-                        .formatted(SELECT, FIRM, ORDER);
+                """.formatted(SELECT, FIRM, ORDER);
         return jdbc.sql(sql)
                 .param("firm", firm)
                 .param("off", FirmEventStatus.CALLED_OFF.name())
@@ -131,23 +127,17 @@ class GuestTable {
 
     /** Adds a firm that came without an invitation. */
     void addUnannounced(UUID firmEventId, UUID firm) {
-        jdbc.sql(
-                        """
+        jdbc.sql("""
                         INSERT INTO encounter_guest (encounter, firm, unannounced) VALUES (?, ?, true) ON CONFLICT DO NOTHING
-                        """)
-                .params(firmEventId, firm)
-                .update();
+                        """).params(firmEventId, firm).update();
     }
 
     /** If the event had a check-in, marks all unmarked guests as absent. A phone that syncs later can still override this. */
     void markRestAbsent(UUID firmEventId) {
-        jdbc.sql(
-                        """
+        jdbc.sql("""
                         UPDATE encounter_guest g SET came = false WHERE encounter = ? AND came IS NULL
                           AND EXISTS (SELECT 1 FROM encounter_guest WHERE encounter = g.encounter AND came)
-                        """)
-                .param(firmEventId)
-                .update();
+                        """).param(firmEventId).update();
     }
 
     /** Returns false if the firm already has a later mark. */

@@ -52,15 +52,13 @@ public class ImportedGuests implements ImportReversal {
     @Transactional(propagation = Propagation.MANDATORY)
     public List<ImportItem> checkIn(FirmEvent event, List<UUID> firms) {
         UUID[] ids = firms.toArray(UUID[]::new);
-        List<ImportItem> items = new ArrayList<>(jdbc.sql(
-                        """
+        List<ImportItem> items = new ArrayList<>(jdbc.sql("""
                         UPDATE encounter_guest g SET came = true, marked_at = NULL
                         FROM encounter_guest was JOIN organisation_view o ON o.id = was.firm
                         WHERE was.encounter = ? AND coalesce(o.merged_into, o.id) = ANY (?)
                           AND g.encounter = was.encounter AND g.firm = was.firm
                         RETURNING %s AS id, was.came, was.marked_at
-                        """
-                                .formatted(ID))
+                        """.formatted(ID))
                 .param(event.id())
                 .param(ids)
                 .query((row, n) -> new ImportItem(
@@ -114,8 +112,7 @@ public class ImportedGuests implements ImportReversal {
 
     /** Sales and agreed contacts rest on the attendance, and a planned meeting on the place in the guest list. */
     private List<Mark> marks(List<ImportItem> items) {
-        return jdbc.sql(
-                        """
+        return jdbc.sql("""
                         SELECT %1$s AS id, encounter, firm, marked_at IS NOT NULL AS changed,
                           EXISTS (SELECT 1 FROM encounter_deal d
                                   WHERE d.encounter = g.encounter AND g.firm IN (d.seller, d.buyer))
@@ -126,8 +123,7 @@ public class ImportedGuests implements ImportReversal {
                             OR EXISTS (SELECT 1 FROM business_question q
                                        WHERE q.encounter = g.encounter AND q.organisation = g.firm)) AS used
                         FROM encounter_guest g WHERE %1$s = ANY (:ids) FOR UPDATE OF g
-                        """
-                                .formatted(ID))
+                        """.formatted(ID))
                 .param("ids", items.stream().map(ImportItem::record).toArray(UUID[]::new))
                 .param(
                         "added",

@@ -117,10 +117,12 @@ public class Invitations implements FirmQuestionType {
     /** Returns the firm's previous reply, which it may change. */
     private ObjectNode reply(FirmQuestion question) {
         ObjectNode previousReply = json.createObjectNode();
-        guest(question).filter(it -> it.answer() != null).ifPresent(it -> previousReply
-                .put("coming", String.valueOf(it.answer()))
-                .put("who", it.who())
-                .put("wish", it.wish()));
+        guest(question)
+                .filter(it -> it.answer() != null)
+                .ifPresent(it -> previousReply
+                        .put("coming", String.valueOf(it.answer()))
+                        .put("who", it.who())
+                        .put("wish", it.wish()));
         return previousReply;
     }
 

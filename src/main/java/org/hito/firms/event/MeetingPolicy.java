@@ -65,7 +65,8 @@ final class MeetingPolicy {
      * @param other the firm that buys or has the need
      * @param what the need, or null
      */
-    record Proposal(Firm one, Firm other, Reason reason, @Nullable String what) {}
+    record Proposal(
+            Firm one, Firm other, Reason reason, @Nullable String what) {}
 
     /** @param joined the pairs linked in the cluster map, from seller id to buyer ids */
     static List<Proposal> propose(List<Firm> firms, Map<UUID, Set<UUID>> joined) {

@@ -26,14 +26,13 @@ class MeetingTable {
     }
 
     List<Meeting> of(UUID firmEventId) {
-        List<Planned> rows = jdbc.sql(
-                        """
+        List<Planned> rows = jdbc.sql("""
                         SELECT a.id AS one_id, a.name AS one_name, b.id AS other_id, b.name AS other_name, m.why
                         FROM encounter_meeting m
                         """
-                                + SurvivingOrganisationSql.join("a", "m.one")
-                                + SurvivingOrganisationSql.join("b", "m.other")
-                                + "WHERE m.encounter = ? AND a.id <> b.id ORDER BY m.position")
+                        + SurvivingOrganisationSql.join("a", "m.one")
+                        + SurvivingOrganisationSql.join("b", "m.other")
+                        + "WHERE m.encounter = ? AND a.id <> b.id ORDER BY m.position")
                 .param(firmEventId)
                 .query(ROW)
                 .list();

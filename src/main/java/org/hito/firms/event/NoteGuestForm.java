@@ -10,7 +10,11 @@ import org.jspecify.annotations.Nullable;
  * @param grounds the reason for the removal
  */
 record NoteGuestForm(
-        UUID firm, GuestUpdate said, @Nullable String who, @Nullable String wish, @Nullable String grounds) {
+        UUID firm,
+        GuestUpdate said,
+        @Nullable String who,
+        @Nullable String wish,
+        @Nullable String grounds) {
 
     /** The first constant is the positive choice. */
     public enum GuestUpdate {

@@ -9,8 +9,13 @@ import org.hito.register.Listed;
 public record Interaction(
         @Audited("interaction") UUID id,
         UUID initiative,
-        @Audited(value = "organisation", as = Audited.Content.ORGANISATION) UUID organisation,
-        @Audited("interactionSubject") @Listed(value = "title", title = true) String subject,
+
+        @Audited(value = "organisation", as = Audited.Content.ORGANISATION)
+        UUID organisation,
+
+        @Audited("interactionSubject") @Listed(value = "title", title = true)
+        String subject,
+
         @Listed("firm") String firm,
         @Audited("interactionKind") @Listed("kind") InteractionKind kind,
         @Audited("day") @Listed("date") LocalDate day,

@@ -21,8 +21,7 @@ class LatestContactSignals implements EngagementSignalSource {
 
     @Override
     public List<EngagementSignal> of(UUID initiative) {
-        return jdbc.sql(
-                        """
+        return jdbc.sql("""
                         SELECT organisation AS firm, 'GOT' AS kind, max(day) AS day FROM (
                           SELECT d.organisation, d.day FROM service_delivery d JOIN cluster_service s ON s.id = d.service WHERE s.initiative = :id
                           UNION ALL

@@ -102,10 +102,12 @@ public class RecordMarketStep extends AddRecord<Initiative, MarketStep> {
 
     private List<FormOption> supportOptions(UUID initiative) {
         List<FormOption> options = new ArrayList<>();
-        exportSupportSource.orderedStream().forEach(kind -> kind.of(initiative).stream()
-                .map(it -> new FormOption(
-                        kind.kind() + OF + it.id(), text("WhatHelped." + kind.kind()) + ": " + it.name()))
-                .forEach(options::add));
+        exportSupportSource
+                .orderedStream()
+                .forEach(kind -> kind.of(initiative).stream()
+                        .map(it -> new FormOption(
+                                kind.kind() + OF + it.id(), text("WhatHelped." + kind.kind()) + ": " + it.name()))
+                        .forEach(options::add));
         options.add(new FormOption(NOTHING, text("WhatHelped." + NOTHING)));
         return options;
     }

@@ -16,7 +16,11 @@ import org.springframework.stereotype.Component;
 class DismissedNeeds {
 
     /** A need as the form named it. Its firm is the one that survives any merge. */
-    record Dismissed(UUID id, @Nullable UUID firm, String what, @Nullable NeedArea area) {}
+    record Dismissed(
+            UUID id,
+            @Nullable UUID firm,
+            String what,
+            @Nullable NeedArea area) {}
 
     private final JdbcClient jdbc;
 
@@ -29,8 +33,7 @@ class DismissedNeeds {
         if (before.text("form").isEmpty()) {
             return;
         }
-        jdbc.sql(
-                        """
+        jdbc.sql("""
                         WITH dismissed AS (
                           INSERT INTO business_need_dismissal (id, initiative, form, organisation, what, area)
                           SELECT was.id, was.initiative, was.form, was.organisation, was.what, was.area
@@ -39,14 +42,11 @@ class DismissedNeeds {
                             AND (n.organisation, n.what, n.area) IS NOT DISTINCT FROM (was.organisation, was.what, was.area))
                           RETURNING id)
                         UPDATE business_need SET form = NULL WHERE id IN (SELECT id FROM dismissed)
-                        """)
-                .param(before.columns().toString())
-                .update();
+                        """).param(before.columns().toString()).update();
     }
 
     List<Dismissed> of(UUID initiative, String form) {
-        return jdbc.sql(
-                        """
+        return jdbc.sql("""
                         SELECT d.id, coalesce(o.merged_into, o.id) AS firm, d.what, d.area
                         FROM business_need_dismissal d LEFT JOIN organisation_view o ON o.id = d.organisation
                         WHERE d.initiative = ? AND d.form = ?

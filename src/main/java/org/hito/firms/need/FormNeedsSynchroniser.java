@@ -27,7 +27,8 @@ public class FormNeedsSynchroniser {
      *
      * @param saidBy as typed; an unregistered name is not copied, because it may be that of a person who has not consented
      */
-    public record NeedRow(String what, String saidBy, @Nullable NeedArea area) {}
+    public record NeedRow(
+            String what, String saidBy, @Nullable NeedArea area) {}
 
     private final NeedTable table;
     private final RecordNeed record;

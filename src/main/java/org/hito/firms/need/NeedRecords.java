@@ -141,8 +141,7 @@ class NeedRecords implements RecordDeclaration {
                                 List.of(NEED, "answer"),
                                 ANSWERED,
                                 Match.EACH,
-                                of(
-                                        """
+                                of("""
                                         SELECT a.need, a.id AS answer, n.initiative, a.kind, coalesce(a.service, a.project, a.encounter) AS about, a.words,
                                           a.person AS actor
                                         FROM business_answer a JOIN business_need n ON n.id = a.need
@@ -156,8 +155,7 @@ class NeedRecords implements RecordDeclaration {
                         List.of(NEED),
                         List.of("gained", "content"),
                         Match.EACH,
-                        of(
-                                """
+                        of("""
                                 SELECT a.need, n.initiative, o.gained, o.content FROM business_outcome o JOIN business_answer a ON a.id = o.answer
                                   JOIN business_need n ON n.id = a.need ORDER BY o.at
                                 """)));

@@ -24,8 +24,7 @@ class NeedTable {
     private static final Rows<Need> ROW = Rows.of(Need.class);
 
     /** Looks up names row by row, because joins would read whole tables for an as-of date. */
-    private static final String SELECT =
-            """
+    private static final String SELECT = """
             SELECT * FROM (
               SELECT n.*, o.id AS firm_id, o.name AS firm_name, a.id AS answer_id, a.kind AS answer_kind,
                 coalesce(a.service, a.project, a.encounter) AS answer_about, coalesce(s.name, p.name, e.name) AS answer_name, a.words AS answer_words,
@@ -65,9 +64,7 @@ class NeedTable {
 
     /** Returns a page plus one row, newest first. */
     List<Need> page(UUID initiative, NeedFilter filter, @Nullable Cursor after, int rows) {
-        return jdbc.sql(
-                        select
-                                + """
+        return jdbc.sql(select + """
                         WHERE initiative = :initiative
                           AND (:standing::text IS NULL OR standing = :standing::text)
                           AND (:area::text IS NULL OR area = :area::text)
@@ -105,22 +102,18 @@ class NeedTable {
 
     /** The array makes PostgreSQL find the needs with an answer or a referral before it joins anything. */
     List<Need> answered(UUID initiative) {
-        return jdbc.sql(
-                        select
-                                + """
+        return jdbc.sql(select + """
                         WHERE standing = 'ANSWERED' AND id = ANY (ARRAY(
                           SELECT id FROM business_need WHERE initiative = ?
                             AND id IN (SELECT need FROM business_answer UNION ALL SELECT need FROM business_referral)))
-                        """)
-                .param(initiative)
-                .query(ROW)
-                .list();
+                        """).param(initiative).query(ROW).list();
     }
 
     /** Returns a firm's needs in all initiatives. */
     List<Need> ofFirm(UUID organisation) {
         return RequestCache.read(
-                new OfFirm(organisation), () -> jdbc.sql(select + " WHERE organisation = ? ORDER BY at DESC, id DESC")
+                new OfFirm(organisation),
+                () -> jdbc.sql(select + " WHERE organisation = ? ORDER BY at DESC, id DESC")
                         .param(organisation)
                         .query(ROW)
                         .list());
@@ -148,8 +141,7 @@ class NeedTable {
 
     /** @param form the phase form in which it was entered, or null */
     void add(Need it, @Nullable String form) {
-        jdbc.sql(
-                        """
+        jdbc.sql("""
                         INSERT INTO business_need (id, initiative, organisation, what, area, source, form, said_on, person, at)
                         VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?)
                         """)
@@ -184,8 +176,7 @@ class NeedTable {
     }
 
     void answer(UUID need, NeedAnswer it) {
-        jdbc.sql(
-                        """
+        jdbc.sql("""
                         INSERT INTO business_answer (id, need, kind, service, project, encounter, words, ask_on, person, at)
                         VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?)
                         """)
@@ -204,8 +195,7 @@ class NeedTable {
 
     /** Returns false if the outcome was already recorded. */
     boolean outcome(UUID answer, NeedAnswer.Outcome it, @Nullable UUID person) {
-        return jdbc.sql(
-                                """
+        return jdbc.sql("""
                                 INSERT INTO business_outcome (answer, gained, content, person, at) VALUES (?, ?, ?, ?, ?)
                                 ON CONFLICT DO NOTHING
                                 """)

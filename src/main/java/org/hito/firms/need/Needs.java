@@ -73,9 +73,10 @@ public class Needs implements SubjectLoader<Need> {
 
     /** Users without access get "not found". */
     public Need get(UUID id) {
-        return asOfReader.readExisting("business_need", id, () -> table.find(id)
-                .filter(it -> sees(it.initiative()))
-                .orElseThrow(Needs::unknown));
+        return asOfReader.readExisting(
+                "business_need",
+                id,
+                () -> table.find(id).filter(it -> sees(it.initiative())).orElseThrow(Needs::unknown));
     }
 
     /** Loads a need without an access check, for the firm that stated it and has no account. */

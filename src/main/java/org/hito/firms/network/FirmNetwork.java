@@ -46,11 +46,19 @@ public record FirmNetwork(
      * @param grounds its reason for leaving, if given
      */
     @Schema(name = "NetworkMember")
-    public record Member(Need.Firm firm, LocalDate since, @Nullable LocalDate until, @Nullable String grounds) {}
+    public record Member(
+            Need.Firm firm,
+            LocalDate since,
+            @Nullable LocalDate until,
+            @Nullable String grounds) {}
 
     /** @param meeting the meeting that changed the rules; null for the first version, or if that meeting was annulled */
     @Schema(name = "NetworkRules")
-    public record Rules(int version, String words, LocalDate day, @Nullable UUID meeting) {}
+    public record Rules(
+            int version,
+            String words,
+            LocalDate day,
+            @Nullable UUID meeting) {}
 
     /**
      * @param words what was agreed or done

@@ -26,8 +26,7 @@ import org.springframework.stereotype.Component;
 @Component
 class FirmNetworkRecords implements RecordDeclaration {
 
-    private static final String FILES =
-            """
+    private static final String FILES = """
             SELECT n.id, n.initiative, e.evidence AS files FROM business_network n JOIN business_network_event e ON e.network = n.id
             """;
 

@@ -21,8 +21,7 @@ class FirmNetworkTable {
     private static final Rows<FirmNetwork> ROW = Rows.of(FirmNetwork.class);
 
     /** Merged firms count as one member. */
-    private static final String SELECT =
-            """
+    private static final String SELECT = """
             SELECT n.*,
               (SELECT coalesce(json_agg(m.told ORDER BY m.name, m.since), '[]') FROM (
                 SELECT o.name, min(m.since) AS since, json_build_object('firm', json_build_object('id', o.id, 'name', o.name),
@@ -77,8 +76,7 @@ class FirmNetworkTable {
 
     /** Inserts the network with its members and its first rules. */
     void add(FirmNetwork it) {
-        jdbc.sql(
-                        """
+        jdbc.sql("""
                         INSERT INTO business_network (id, initiative, name, purpose, founded_on, person, at)
                         VALUES (?, ?, ?, ?, ?, ?, ?)
                         """)
@@ -101,16 +99,10 @@ class FirmNetworkTable {
     }
 
     void leave(UUID network, UUID firm, LocalDate until, @Nullable String grounds) {
-        jdbc.sql(
-                        """
+        jdbc.sql("""
                         UPDATE business_network_member SET until = ?, grounds = ?
                         WHERE network = ? AND organisation = ? AND until IS NULL
-                        """)
-                .param(until)
-                .param(grounds)
-                .param(network)
-                .param(firm)
-                .update();
+                        """).param(until).param(grounds).param(network).param(firm).update();
     }
 
     void addRules(UUID network, FirmNetwork.Rules it) {
@@ -130,8 +122,7 @@ class FirmNetworkTable {
     }
 
     void add(UUID network, FirmNetwork.Event it, UUID person, Timestamp at) {
-        jdbc.sql(
-                        """
+        jdbc.sql("""
                         INSERT INTO business_network_event (id, network, kind, day, words, amount, evidence, person, at)
                         VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?)
                         """)

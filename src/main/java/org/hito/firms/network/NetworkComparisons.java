@@ -32,16 +32,14 @@ class NetworkComparisons {
     static final String PRESENT = "networkFirms";
 
     private static final String ORGANISATION = "organisation";
-    private static final String MEMBERSHIPS =
-            """
+    private static final String MEMBERSHIPS = """
             SELECT n.initiative, n.id AS network, n.name, (
               SELECT coalesce(json_agg(json_build_object(
                 'organisation', m.organisation, 'since', m.since, 'until', m.until, 'grounds', m.grounds)), '[]')
               FROM business_network_member m WHERE m.network = n.id)::text AS "networkMembers:json"
             FROM business_network n
             """;
-    private static final String EVENTS =
-            """
+    private static final String EVENTS = """
             SELECT n.initiative, e.network, e.id AS event, e.kind, e.words, e.amount, e.day, e.person AS actor,
               to_json(e.evidence)::text AS "documents:json",
               (SELECT coalesce(json_agg(p.organisation), '[]') FROM business_network_presence p WHERE p.event = e.id)::text
@@ -91,8 +89,7 @@ class NetworkComparisons {
                         KIND,
                         List.of("rules", "day"),
                         Match.EACH,
-                        of(
-                                """
+                        of("""
                                 SELECT n.initiative, r.network, r.words AS rules, r.day
                                 FROM business_network_rules r JOIN business_network n ON n.id = r.network
                                 """),
@@ -102,8 +99,7 @@ class NetworkComparisons {
                         KIND,
                         List.of("rules"),
                         Match.COPY,
-                        of(
-                                """
+                        of("""
                                 SELECT n.initiative, n.id AS network, (SELECT r.words FROM business_network_rules r
                                   WHERE r.network = n.id ORDER BY r.version DESC LIMIT 1) AS rules
                                 FROM business_network n
@@ -149,8 +145,13 @@ class NetworkComparisons {
     }
 
     private Comparison.Rows of(String query) {
-        return rows.of("/networks/{id}", KIND, query, values -> Stream.of(MEMBERS, PRESENT)
-                .forEach(it -> values.computeIfPresent(it, (field, firms) -> afterMerges(firms, (event, id) -> id))));
+        return rows.of(
+                "/networks/{id}",
+                KIND,
+                query,
+                values -> Stream.of(MEMBERS, PRESENT)
+                        .forEach(it ->
+                                values.computeIfPresent(it, (field, firms) -> afterMerges(firms, (event, id) -> id))));
     }
 
     private static boolean isErased(@Nullable Object value) {

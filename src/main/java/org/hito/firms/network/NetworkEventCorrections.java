@@ -33,11 +33,13 @@ class NetworkEventCorrections {
                 .findFirst()
                 .orElseThrow();
         List<FieldError> errors = new ArrayList<>(answers.notBefore("day", network.foundedOn()));
-        answers.day("day").filter(day -> !day.equals(event.day())).ifPresent(day -> event.firms().stream()
-                .flatMap(it -> network.leftOn(it.id().toString()).stream())
-                .min(Comparator.naturalOrder())
-                .filter(day::isAfter)
-                .ifPresent(left -> errors.add(FieldError.notAfter("day", left))));
+        answers.day("day")
+                .filter(day -> !day.equals(event.day()))
+                .ifPresent(day -> event.firms().stream()
+                        .flatMap(it -> network.leftOn(it.id().toString()).stream())
+                        .min(Comparator.naturalOrder())
+                        .filter(day::isAfter)
+                        .ifPresent(left -> errors.add(FieldError.notAfter("day", left))));
         if (network.ruled(event)
                 && answers.text("kind")
                         .filter(it -> !it.equals(event.kind().name()))

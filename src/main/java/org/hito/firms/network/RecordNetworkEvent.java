@@ -111,15 +111,19 @@ public class RecordNetworkEvent implements FormCommand<FirmNetwork, None> {
     /** Rejects dates that are too early, and firms that had left the network by that date. */
     private static List<FieldError> wrong(FirmNetwork network, Answers answers) {
         List<FieldError> errors = tooEarly(network, answers);
-        answers.day("day").ifPresent(day -> network.members().stream()
-                .map(it -> it.firm())
-                .distinct()
-                .filter(it -> answers.data().path("firms").valueStream().anyMatch(one -> one.asString("")
-                        .equals(it.id().toString())))
-                .filter(it ->
-                        network.leftOn(it.id().toString()).filter(day::isAfter).isPresent())
-                .forEach(it ->
-                        errors.add(new FieldError("firms", "option", Map.of("kind", "had-left", "limit", it.name())))));
+        answers.day("day")
+                .ifPresent(day -> network.members().stream()
+                        .map(it -> it.firm())
+                        .distinct()
+                        .filter(it -> answers.data()
+                                .path("firms")
+                                .valueStream()
+                                .anyMatch(one -> one.asString("").equals(it.id().toString())))
+                        .filter(it -> network.leftOn(it.id().toString())
+                                .filter(day::isAfter)
+                                .isPresent())
+                        .forEach(it -> errors.add(
+                                new FieldError("firms", "option", Map.of("kind", "had-left", "limit", it.name())))));
         return errors;
     }
 

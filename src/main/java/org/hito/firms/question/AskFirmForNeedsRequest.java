@@ -14,5 +14,5 @@ import org.jspecify.annotations.Nullable;
  */
 @Schema(name = "SentFirm")
 record AskFirmForNeedsRequest(
-        @Nullable String firm, @JsonAnySetter @Schema(hidden = true) @Nullable Map<String, @Nullable Object> others)
-        implements ExtraKeys {}
+        @Nullable String firm,
+        @JsonAnySetter @Schema(hidden = true) @Nullable Map<String, @Nullable Object> others) implements ExtraKeys {}

@@ -145,7 +145,10 @@ public class FirmQuestionSender {
     }
 
     /** The subject of a question. Components that do not apply are null. */
-    private record Link(@Nullable UUID answer, @Nullable UUID encounter, @Nullable UUID subject) {}
+    private record Link(
+            @Nullable UUID answer,
+            @Nullable UUID encounter,
+            @Nullable UUID subject) {}
 
     private Optional<Contact> reachable(Need.Firm firm, FirmQuestionKind about) {
         return mail.canSend() ? contacts.of(firm.id(), about.purpose()) : Optional.empty();

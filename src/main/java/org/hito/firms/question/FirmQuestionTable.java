@@ -21,8 +21,7 @@ class FirmQuestionTable {
 
     private static final Rows<FirmQuestion> ROW = Rows.of(FirmQuestion.class);
 
-    private static final String SELECT =
-            """
+    private static final String SELECT = """
             SELECT q.*, o.id AS firm_id, o.name AS firm_name FROM business_question q JOIN organisation_view o ON o.id = q.organisation
             """;
 
@@ -34,8 +33,7 @@ class FirmQuestionTable {
 
     /** Returns false if the firm was already asked about that answer. */
     boolean add(FirmQuestion it, @Nullable String secret) {
-        return jdbc.sql(
-                                """
+        return jdbc.sql("""
                                 INSERT INTO business_question (id, initiative, organisation, about, answer, encounter, subject, contact, hash,
                                   asked_at, closed_at)
                                 VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?) ON CONFLICT (answer) DO NOTHING
@@ -60,10 +58,12 @@ class FirmQuestionTable {
     }
 
     List<FirmQuestion> all(Collection<UUID> ids) {
-        return RequestCache.read(new All(Set.copyOf(ids)), () -> jdbc.sql(SELECT + " WHERE q.id = ANY (?)")
-                .param(ids.toArray(UUID[]::new))
-                .query(ROW)
-                .list());
+        return RequestCache.read(
+                new All(Set.copyOf(ids)),
+                () -> jdbc.sql(SELECT + " WHERE q.id = ANY (?)")
+                        .param(ids.toArray(UUID[]::new))
+                        .query(ROW)
+                        .list());
     }
 
     private record All(Set<UUID> ids) {}
@@ -109,11 +109,12 @@ class FirmQuestionTable {
 
     /** Returns all questions about another subject, newest first. */
     List<FirmQuestion> aboutSubject(UUID subject) {
-        return RequestCache.read(new AboutSubject(subject), () -> jdbc.sql(
-                        SELECT + " WHERE q.subject = ? ORDER BY q.asked_at DESC, q.id")
-                .param(subject)
-                .query(ROW)
-                .list());
+        return RequestCache.read(
+                new AboutSubject(subject),
+                () -> jdbc.sql(SELECT + " WHERE q.subject = ? ORDER BY q.asked_at DESC, q.id")
+                        .param(subject)
+                        .query(ROW)
+                        .list());
     }
 
     private record AboutSubject(UUID subject) {}
@@ -146,8 +147,7 @@ class FirmQuestionTable {
 
     /** Counts a reply. Returns false if the limit is reached; safe against concurrent replies. */
     boolean reply(FirmQuestion it, Instant now) {
-        return jdbc.sql(
-                                """
+        return jdbc.sql("""
                                 UPDATE business_question SET replies = replies + 1, closed_at = coalesce(closed_at, ?)
                                 WHERE id = ? AND replies < ?
                                 """)
@@ -175,8 +175,7 @@ class FirmQuestionTable {
 
     /** Returns the current answers to needs whose outcome is due and has not been requested yet. */
     List<Due> due(LocalDate today) {
-        return jdbc.sql(
-                        """
+        return jdbc.sql("""
                         SELECT a.id AS answer, n.initiative
                         FROM business_answer a JOIN business_need n ON n.id = a.need JOIN initiative_view i ON i.id = n.initiative
                         WHERE a.ask_on <= ? AND n.organisation IS NOT NULL AND i.status NOT IN ('ON_HOLD', 'CLOSED')
@@ -184,9 +183,6 @@ class FirmQuestionTable {
                           AND NOT EXISTS (SELECT 1 FROM business_outcome o WHERE o.answer = a.id)
                           AND NOT EXISTS (SELECT 1 FROM business_question q WHERE q.answer = a.id)
                         ORDER BY a.ask_on, a.id
-                        """)
-                .param(today)
-                .query(Rows.of(Due.class))
-                .list();
+                        """).param(today).query(Rows.of(Due.class)).list();
     }
 }

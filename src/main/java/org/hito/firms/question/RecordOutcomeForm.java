@@ -12,4 +12,6 @@ import org.jspecify.annotations.Nullable;
  * @param gained income or savings, in Colombian pesos
  */
 public record RecordOutcomeForm(
-        @Nullable Reached reached, @Nullable BigDecimal gained, @Nullable Contentment content) {}
+        @Nullable Reached reached,
+        @Nullable BigDecimal gained,
+        @Nullable Contentment content) {}

@@ -18,14 +18,19 @@ public record Referral(
         @Audited("referral") UUID id,
         UUID initiative,
         @Audited("need") UUID need,
-        @Audited("institution") @Listed(value = "institution", title = true) String institution,
+
+        @Audited("institution") @Listed(value = "institution", title = true)
+        String institution,
+
         @Listed("need") String needTitle,
         @Listed("firm") @Nullable String firmName,
         @Audited("day") @Listed("date") LocalDate referredOn,
         @Audited("referralNotes") @Nullable String notes,
         @Audited("referralOutcome") @Listed("outcome") ReferralOutcome outcome,
         @Audited("referralDecidedOn") @Nullable LocalDate decidedOn,
-        @Audited("amount") @Listed(value = "amount", currency = "COP") @Nullable BigDecimal amount) {
+
+        @Audited("amount") @Listed(value = "amount", currency = "COP") @Nullable
+        BigDecimal amount) {
 
     /** What came of a referral. */
     public enum ReferralOutcome {

@@ -9,4 +9,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param reached whether the firm answered, if it was called
  */
-public record TellPaymentForm(@Nullable Reached reached, @Nullable LocalDate payOn, @Nullable String words) {}
+public record TellPaymentForm(
+        @Nullable Reached reached,
+        @Nullable LocalDate payOn,
+        @Nullable String words) {}

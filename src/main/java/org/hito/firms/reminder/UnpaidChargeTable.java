@@ -17,8 +17,7 @@ class UnpaidChargeTable {
 
     private static final Rows<UnpaidCharge> ROW = Rows.of(UnpaidCharge.class);
 
-    private static final String SELECT =
-            """
+    private static final String SELECT = """
             SELECT * FROM (
               SELECT d.id AS charge, s.initiative, (d.recorded_at AT TIME ZONE :zone)::date AS known_since, d.price_pay_by AS pay_by,
                 (SELECT c.promised_for FROM service_charge_change c WHERE c.delivery = d.id AND c.kind = 'PROMISED'

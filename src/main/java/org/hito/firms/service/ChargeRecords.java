@@ -159,16 +159,12 @@ class ChargeRecords implements RecordDeclaration {
                         .referencesOrganisation("organisation")
                         .page("/charges/{id}")
                         .page("/service-deliveries/{id}")
-                        .titledBy(
-                                """
+                        .titledBy("""
                                 (SELECT s.name || ' · ' || o.name FROM cluster_service s, organisation o
                                   WHERE s.id = it.service AND o.id = it.organisation)
                                 """)
                         .linkedBy("delivery", 80, chargeReader::get)
-                        .files(
-                                PageFiles.of(
-                                        "/charges/{id}",
-                                        """
+                        .files(PageFiles.of("/charges/{id}", """
                                 SELECT d.id, s.initiative, p.evidence AS files
                                 FROM cluster_service s JOIN service_delivery d ON d.service = s.id JOIN service_payment p ON p.delivery = d.id
                                 """))
@@ -213,12 +209,10 @@ class ChargeRecords implements RecordDeclaration {
                         List.of(DELIVERY),
                         List.of("price", "currency", "payBy"),
                         LAST,
-                        of(
-                                """
+                        of("""
                                 SELECT d.id AS delivery, s.initiative, d.price_amount AS price, d.price_currency AS currency,
                                   d.price_pay_by AS "payBy"
-                                """
-                                        + OF_SERVICE)),
+                                """ + OF_SERVICE)),
                 new Comparison(
                         CHARGE,
                         Set.of(FirmAuditEvents.SERVICE_DELIVERED),
@@ -262,13 +256,12 @@ class ChargeRecords implements RecordDeclaration {
                                 List.of(DELIVERY),
                                 List.of(STATUS, "promisedFor", "amountBefore", "payByBefore", "grounds", AUTHOR),
                                 EACH,
-                                of(
-                                        """
+                                of("""
                                         SELECT c.delivery, s.initiative, c.kind AS status, c.promised_for AS "promisedFor", c.amount_before AS "amountBefore",
                                           c.pay_by_before AS "payByBefore", c.grounds, c.person AS actor
                                         """
-                                                + OF_SERVICE
-                                                + " JOIN service_charge_change c ON c.delivery = d.id ORDER BY c.number"),
+                                        + OF_SERVICE
+                                        + " JOIN service_charge_change c ON c.delivery = d.id ORDER BY c.number"),
                                 new Changes())
                         .since("amountBefore", "payByBefore", "grounds"),
                 new Comparison(
@@ -339,14 +332,10 @@ class ChargeRecords implements RecordDeclaration {
 
     /** A free delivery has no charge, and appears on the page of its service. */
     private Rows of(String query) {
-        return rows.of(
-                "/charges/{id}",
-                DELIVERY,
-                """
+        return rows.of("/charges/{id}", DELIVERY, """
                 SELECT q.*, (SELECT '/services/' || d.service FROM service_delivery d
                              WHERE d.id = q.delivery AND d.price_amount IS NULL) AS shown_on
                 FROM (%s) q
-                """
-                        .formatted(query));
+                """.formatted(query));
     }
 }

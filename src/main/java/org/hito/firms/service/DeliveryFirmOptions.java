@@ -25,8 +25,7 @@ class DeliveryFirmOptions {
     static final int OFFERED = 25;
 
     /** Apart from the initiative's own firms, only the first few by name in each rank can make the list. */
-    private static final String LIKELY =
-            """
+    private static final String LIKELY = """
             WITH served AS MATERIALIZED (SELECT unnest(CAST((SELECT :served) AS uuid[])) AS id),
             own AS MATERIALIZED (
               SELECT organisation AS id FROM actor_standing WHERE initiative = :initiative AND standing IN ('PARTICIPANT', 'TO_DECIDE')),
@@ -41,8 +40,7 @@ class DeliveryFirmOptions {
               UNION (SELECT * FROM firm WHERE NOT unknown ORDER BY name_key, id LIMIT %1$d)
               UNION (SELECT * FROM firm ORDER BY name_key, id LIMIT %1$d)) first
             ORDER BY served, NOT EXISTS (SELECT 1 FROM own WHERE own.id = first.id), unknown, name_key, id LIMIT %1$d
-            """
-                    .formatted(OFFERED);
+            """.formatted(OFFERED);
 
     private final JdbcClient jdbc;
     private final Participation participation;
@@ -91,8 +89,7 @@ class DeliveryFirmOptions {
 
     /** @param typed id or tax id */
     Optional<FormOption> named(String typed) {
-        return jdbc.sql(
-                        """
+        return jdbc.sql("""
                         SELECT o.id, o.name FROM organisation_view named JOIN organisation_view o ON o.id = coalesce(named.merged_into, named.id)
                         WHERE o.kind = 'FIRM' AND (o.id = :id::uuid OR named.tax_id = :taxId::text)
                         ORDER BY named.merged_into IS NOT NULL LIMIT 1

@@ -23,8 +23,7 @@ class DeliveryTable {
 
     private static final Rows<ServiceDelivery> ROW = Rows.of(ServiceDelivery.class);
 
-    private static final String SELECT =
-            """
+    private static final String SELECT = """
             SELECT d.*, s.name AS service_name, s.initiative, i.name AS initiative_name, o.name AS firm
             FROM service_delivery d
             JOIN cluster_service s ON s.id = d.service
@@ -38,7 +37,11 @@ class DeliveryTable {
                     .formatted(Team.TODAY);
 
     /** Null components do not filter. */
-    record Filter(@Nullable UUID initiative, @Nullable UUID service, @Nullable UUID firm, @Nullable ServiceLine line) {}
+    record Filter(
+            @Nullable UUID initiative,
+            @Nullable UUID service,
+            @Nullable UUID firm,
+            @Nullable ServiceLine line) {}
 
     private final JdbcClient jdbc;
     private final InitiativeAccess access;
@@ -133,8 +136,7 @@ class DeliveryTable {
 
     void add(ServiceDelivery it) {
         Price price = it.price();
-        jdbc.sql(
-                        """
+        jdbc.sql("""
                         INSERT INTO service_delivery
                           (id, service, organisation, line, free, day, notes, evidence, override, recorded_by, recorded_at,
                            price_amount, price_currency, price_pay_by)

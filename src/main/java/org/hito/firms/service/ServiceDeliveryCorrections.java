@@ -80,8 +80,7 @@ class ServiceDeliveryCorrections {
         return registers
                 .corrections("delivery")
                 .ownedBy("(SELECT initiative FROM cluster_service WHERE id = it.service)")
-                .titledBy(
-                        """
+                .titledBy("""
                         (SELECT s.name || ' · ' || o.name FROM cluster_service s, organisation_view o
                           WHERE s.id = it.service AND o.id = it.organisation)
                         """)

@@ -18,8 +18,7 @@ class ServiceOverrideTable {
 
     private static final Rows<ServiceOverride> ROW = Rows.of(ServiceOverride.class);
 
-    private static final String SELECT =
-            """
+    private static final String SELECT = """
             SELECT v.*, s.name AS service_name, s.line, s.initiative, i.name AS initiative_name, o.name AS firm, d.id AS delivery
             FROM service_override v
             JOIN cluster_service s ON s.id = v.service
@@ -72,8 +71,7 @@ class ServiceOverrideTable {
     }
 
     void add(UUID id, UUID service, ServiceDelivery earlier, UUID item, String grounds, UUID by, Instant now) {
-        jdbc.sql(
-                        """
+        jdbc.sql("""
                         INSERT INTO service_override (id, service, organisation, earlier, item, grounds, status, requested_by, requested_at)
                         VALUES (?, ?, ?, ?, ?, ?, 'PENDING', ?, ?)
                         """)

@@ -21,15 +21,17 @@ class ServiceTable {
 
     private static final Rows<ClusterService> ROW = Rows.of(ClusterService.class);
 
-    private static final String SELECT =
-            """
+    private static final String SELECT = """
             SELECT s.*, i.name AS initiative_name,
               (SELECT count(*) FROM service_delivery d WHERE d.service = s.id) AS deliveries
             FROM cluster_service s JOIN initiative_view i ON i.id = s.initiative
             """;
 
     /** Null components do not filter. */
-    record Filter(Collection<UUID> initiatives, @Nullable ServiceLine line, @Nullable Charging charging) {}
+    record Filter(
+            Collection<UUID> initiatives,
+            @Nullable ServiceLine line,
+            @Nullable Charging charging) {}
 
     private final JdbcClient jdbc;
 
@@ -84,8 +86,7 @@ class ServiceTable {
             @Nullable String currency,
             String description,
             Instant now) {
-        jdbc.sql(
-                        """
+        jdbc.sql("""
                         INSERT INTO cluster_service (id, initiative, name, line, charging, price, currency, description, registered_at)
                         VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?)
                         """)

@@ -51,11 +51,17 @@ public class Services implements SubjectLoader<ClusterService> {
     }
 
     /** Null components do not filter. */
-    public record Filter(@Nullable UUID initiative, @Nullable ServiceLine line, @Nullable Charging charging) {}
+    public record Filter(
+            @Nullable UUID initiative,
+            @Nullable ServiceLine line,
+            @Nullable Charging charging) {}
 
     /** Null components do not filter. */
     public record DeliveryFilter(
-            @Nullable UUID initiative, @Nullable UUID service, @Nullable UUID firm, @Nullable ServiceLine line) {}
+            @Nullable UUID initiative,
+            @Nullable UUID service,
+            @Nullable UUID firm,
+            @Nullable ServiceLine line) {}
 
     /** Sorted by name. */
     public PageOf<ClusterService> page(Filter filter, @Nullable String after, int limit) {

@@ -27,8 +27,7 @@ public class FirmTotals {
      */
     public record Total(Kind kind, @Nullable UUID initiative, String currency, BigDecimal amount, int firms) {}
 
-    private static final String TOTALS =
-            """
+    private static final String TOTALS = """
             WITH chosen AS (SELECT unnest(CAST((SELECT :initiatives) AS uuid[])) AS id),
             sale AS (
               SELECT d.initiative, d.seller, d.currency, d.amount, d.day FROM chosen JOIN encounter_deal d ON d.initiative = chosen.id

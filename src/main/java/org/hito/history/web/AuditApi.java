@@ -30,7 +30,12 @@ import org.springframework.web.bind.annotation.RestController;
 class AuditApi {
 
     /** @param hash the hash of the last entry */
-    record StreamJson(String stream, String name, long entries, String hash, @Nullable OffsetDateTime lastAt) {}
+    record StreamJson(
+            String stream,
+            String name,
+            long entries,
+            String hash,
+            @Nullable OffsetDateTime lastAt) {}
 
     private final AuditLogBrowser browser;
     private final CommunityCalendar calendar;

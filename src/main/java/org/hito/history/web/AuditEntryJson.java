@@ -30,7 +30,8 @@ public record AuditEntryJson(
 
     /** @param username null if the process acted; the data then name the user who triggered it */
     @Schema(name = "EntryActor")
-    public record ActingUserJson(ActingUser.Kind kind, @Nullable String username) {}
+    public record ActingUserJson(
+            ActingUser.Kind kind, @Nullable String username) {}
 
     public static AuditEntryJson of(DescribedEntry describedEntry, CommunityCalendar calendar) {
         HistoryEntry entry = describedEntry.entry();

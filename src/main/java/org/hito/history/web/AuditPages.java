@@ -34,7 +34,11 @@ public class AuditPages {
      * @param kind the type of the stream's subject, or null if the name is enough
      * @param path the page with the stream's entries, or null
      */
-    record Line(History.Head head, String name, @Nullable String kind, @Nullable String path) {}
+    record Line(
+            History.Head head,
+            String name,
+            @Nullable String kind,
+            @Nullable String path) {}
 
     private final AuditLogBrowser browser;
     private final AuditNames names;

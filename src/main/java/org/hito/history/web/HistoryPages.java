@@ -75,8 +75,11 @@ class HistoryPages {
         model.addAttribute("next", page.next());
         model.addAttribute(
                 "lines", historyLineGrouper.lines(page.items(), it -> frame.path() + "/history/" + it.seq()));
-        ListExport.offer(model, "history", next -> history.page(frame.id(), filter, next, PageLimit.MAX)
-                        .map(it -> HistoryLine.of(it, it.path())))
+        ListExport.offer(
+                        model,
+                        "history",
+                        next -> history.page(frame.id(), filter, next, PageLimit.MAX)
+                                .map(it -> HistoryLine.of(it, it.path())))
                 .column("number", it -> it.entry().seq())
                 .column("date", it -> it.at())
                 .column("person", it -> it.who())

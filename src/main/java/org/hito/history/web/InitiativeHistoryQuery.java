@@ -17,7 +17,9 @@ record InitiativeHistoryQuery(
         @Nullable UUID person,
         @Nullable String kind,
         @Nullable Phase phase,
-        @DateTimeFormat(iso = DateTimeFormat.ISO.DATE) @Nullable LocalDate since) {
+
+        @DateTimeFormat(iso = DateTimeFormat.ISO.DATE) @Nullable
+        LocalDate since) {
 
     Filter filter(CommunityCalendar calendar, boolean newestFirst) {
         return new Filter(

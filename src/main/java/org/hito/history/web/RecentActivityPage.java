@@ -65,9 +65,10 @@ class RecentActivityPage {
         model.addAttribute("people", FilterOption.of(activityFeed.people(among)));
         model.addAttribute("lines", page.items().stream().map(ActivityLine::of).toList());
         model.addAttribute("next", page.next());
-        ListExport.offer(model, "history", next -> activityFeed
-                        .page(filter, next)
-                        .map(ActivityLine::of))
+        ListExport.offer(
+                        model,
+                        "history",
+                        next -> activityFeed.page(filter, next).map(ActivityLine::of))
                 .column("date", it -> it.line().at())
                 .column("initiative", it -> it.initiative())
                 .column("person", it -> it.line().who())

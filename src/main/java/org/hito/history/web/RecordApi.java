@@ -26,7 +26,12 @@ class RecordApi {
      * @param page the page that shows the record
      * @param annulment null while the record counts
      */
-    record AnyRecordJson(String type, UUID id, String title, String page, @Nullable Annulment annulment) {}
+    record AnyRecordJson(
+            String type,
+            UUID id,
+            String title,
+            String page,
+            @Nullable Annulment annulment) {}
 
     private final AnnullableRecordLoader records;
     private final RecordDetails details;

@@ -26,8 +26,12 @@ public class AddPerson implements InputCommand<None, AddPerson.PersonAdded, Pers
 
     /** @param firm for a firm's account, the firm's tax id or name; such an account sees only that firm */
     public record PersonAdded(
-            @Schema(requiredMode = RequiredMode.REQUIRED) @Nullable String username,
-            @Schema(requiredMode = RequiredMode.REQUIRED) @Nullable String displayName,
+            @Schema(requiredMode = RequiredMode.REQUIRED) @Nullable
+            String username,
+
+            @Schema(requiredMode = RequiredMode.REQUIRED) @Nullable
+            String displayName,
+
             @Nullable String email,
             @Nullable Set<Role> roles,
             @Nullable String firm) {}

@@ -33,7 +33,8 @@ public class DemoPeople implements ApplicationRunner {
     public static final Duration BEFORE_THE_STORY = Duration.ofDays(2_600);
 
     /** @param role the global role, or null for seat holders and firm users */
-    public record DemoPerson(String username, String displayName, @Nullable Role role) {}
+    public record DemoPerson(
+            String username, String displayName, @Nullable Role role) {}
 
     private static final List<DemoPerson> EVERYBODY = everybody();
 

@@ -78,7 +78,12 @@ public class FirstAdministrator implements ApplicationRunner {
     }
 
     /** @param email null if it was not asked for; blank is an error */
-    public record Claim(String token, String username, String displayName, @Nullable String email, String password) {}
+    public record Claim(
+            String token,
+            String username,
+            String displayName,
+            @Nullable String email,
+            String password) {}
 
     @Override
     public void run(ApplicationArguments arguments) throws IOException {

@@ -41,22 +41,19 @@ import org.springframework.stereotype.Component;
 @Component
 public class PeopleDirectory {
 
-    private static final String COLUMNS =
-            """
+    private static final String COLUMNS = """
             SELECT p.id, p.username, p.display_name, p.email, a.enabled, p.demo, p.service, p.created_at, a.organisation,
               a.has_password, a.elsewhere AS has_account_elsewhere,
               ARRAY(SELECT r.role FROM person_role r WHERE r.person = p.id ORDER BY r.role) AS roles
             FROM person p JOIN person_access a ON a.person = p.id
             """;
 
-    private static final String CALLED =
-            """
+    private static final String CALLED = """
             SELECT p.id, n.names LIKE ALL (:names) AS exactly
             FROM person p CROSS JOIN LATERAL (SELECT ' ' || regexp_replace(%s, '[^[:alnum:]]+', ' ', 'g') || ' ' AS names) n
             WHERE n.names LIKE ALL (:parts)
-            """
-                    .formatted(SearchPatterns.plainSql(
-                            "CASE WHEN p.service THEN p.username || ' ' ELSE '' END || p.display_name"));
+            """.formatted(SearchPatterns.plainSql(
+            "CASE WHEN p.service THEN p.username || ' ' ELSE '' END || p.display_name"));
 
     private static final String SEARCHED =
             SearchPatterns.plainSql("concat_ws(' ', p.display_name, p.username, p.email)");
@@ -143,8 +140,7 @@ public class PeopleDirectory {
     /** The enabled people and service accounts, by name and without the accounts of firms. */
     public List<ActiveAccount> activeAccounts() {
         requireReader();
-        return jdbc.sql(
-                        """
+        return jdbc.sql("""
                         SELECT p.id, (SELECT max(e.at) FROM audit_entry e WHERE e.stream = ? AND e.actor = p.id
                           AND e.event IN ('identity.signed-in', 'identity.signed-in-by')) AS last_sign_in
                         FROM person p JOIN person_access a ON a.person = p.id

@@ -83,7 +83,11 @@ public class PeopleRegister {
 
     /** @param firm for a firm user, the firm's tax id or name; otherwise null */
     public record NewPerson(
-            String username, String displayName, @Nullable String email, Set<Role> roles, @Nullable String firm) {
+            String username,
+            String displayName,
+            @Nullable String email,
+            Set<Role> roles,
+            @Nullable String firm) {
 
         public NewPerson(String username, String displayName, @Nullable String email, Set<Role> roles) {
             this(username, displayName, email, roles, null);
@@ -262,14 +266,10 @@ public class PeopleRegister {
         jdbc.sql("SELECT pg_advisory_xact_lock(hashtext('identity.administrators'))")
                 .query((row, n) -> n)
                 .list();
-        return jdbc.sql(
-                        """
+        return jdbc.sql("""
                         SELECT EXISTS (SELECT 1 FROM person p JOIN person_role r ON r.person = p.id
                         WHERE p.enabled AND r.role = 'ADMINISTRATOR' AND p.id IS DISTINCT FROM :person::uuid)
-                        """)
-                .param("person", person)
-                .query(Boolean.class)
-                .single();
+                        """).param("person", person).query(Boolean.class).single();
     }
 
     static AuditEntry roleGrantedEntry(Person person, Role role) {

@@ -52,7 +52,8 @@ public class PersonEraser {
     }
 
     /** @param email null for none */
-    public record PersonalData(String username, String displayName, @Nullable String email) {}
+    public record PersonalData(
+            String username, String displayName, @Nullable String email) {}
 
     /** Returns empty if the person's data are already erased. */
     public Optional<PersonalData> personalData(UUID id) {
@@ -96,8 +97,7 @@ public class PersonEraser {
 
     /** Deletes the rows that the schema would delete together with a person: keys, addresses, mails and preferences. */
     private void deleteDependentRows(UUID id) {
-        jdbc.sql(
-                        """
+        jdbc.sql("""
                         SELECT format('DELETE FROM %s WHERE %I = ?', k.conrelid::regclass, a.attname)
                         FROM pg_constraint k JOIN pg_attribute a ON a.attrelid = k.conrelid AND a.attnum = k.conkey[1]
                         WHERE k.contype = 'f' AND k.confrelid = 'person'::regclass AND k.confdeltype = 'c' ORDER BY 1

@@ -11,8 +11,7 @@ public interface PersonRepository extends ListCrudRepository<Person, UUID> {
 
     Optional<Person> findByUsername(String username);
 
-    @Query(
-            """
+    @Query("""
             SELECT p.* FROM person p JOIN person_role r ON r.person = p.id
             WHERE r.role = :role AND p.enabled ORDER BY p.display_name
             """)

@@ -30,7 +30,8 @@ class ChangeCommunitySetting
      * @param grounds the reasons for the change, which the audit log records
      */
     @Schema(name = "SentSetting")
-    public record SettingRequest(@Nullable String value, @Nullable String grounds) {}
+    public record SettingRequest(
+            @Nullable String value, @Nullable String grounds) {}
 
     private final CommunitySettingEditor settingEditor;
     private final SettingTable table;

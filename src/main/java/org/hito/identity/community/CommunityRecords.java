@@ -40,14 +40,12 @@ class CommunityRecords implements RecordDeclaration {
     private static final String VALUE = "settingValue";
 
     /** A logo's name is the beginning of its SHA-256, so a changed picture gives another value. */
-    private static final String SETTINGS =
-            """
+    private static final String SETTINGS = """
             SELECT s.name, coalesce(left(encode(sha256(l.content), 'hex'), 12) || '.png', s.value) AS value
             FROM community_setting s LEFT JOIN community_logo l ON l.name = s.value
             """;
 
-    private static final String NEVER_LOGGED =
-            """
+    private static final String NEVER_LOGGED = """
             SELECT s.value FROM community_setting s WHERE s.name = ? AND NOT EXISTS (
               SELECT 1 FROM audit_entry e JOIN audit_value v USING (stream, seq)
               WHERE e.stream = 'system' AND e.event IN (?, ?) AND audit_readable(v.data) ->> 'communitySetting' = s.name)
@@ -96,8 +94,10 @@ class CommunityRecords implements RecordDeclaration {
     }
 
     private Baseline baseline(String setting) {
-        return new Baseline(baselineName(setting), () -> neverLogged(setting).map(it -> stored(setting, it)).stream()
-                .toList());
+        return new Baseline(
+                baselineName(setting),
+                () -> neverLogged(setting).map(it -> stored(setting, it)).stream()
+                        .toList());
     }
 
     private static String baselineName(String setting) {

@@ -52,7 +52,10 @@ class IdentitySetupSteps {
     @Bean
     @Order(13)
     SetupStep nameDataController(CommunityProfile profile) {
-        return new SetupStep.Simple("DATA_CONTROLLER", "/community#part-PERSONAL_DATA", true, () -> profile.controller()
-                .isPresent());
+        return new SetupStep.Simple(
+                "DATA_CONTROLLER",
+                "/community#part-PERSONAL_DATA",
+                true,
+                () -> profile.controller().isPresent());
     }
 }

@@ -83,8 +83,11 @@ class ProfileSettings {
     @Order(3)
     CommunitySetting colour() {
         return new TextSetting(
-                CommunityProfile.COLOUR, Part.WHO_WE_ARE, Kind.COLOUR, Colour.OF_HITO.hex(), typed -> Colour.read(
-                                typed.startsWith("#") ? typed : "#" + typed)
+                CommunityProfile.COLOUR,
+                Part.WHO_WE_ARE,
+                Kind.COLOUR,
+                Colour.OF_HITO.hex(),
+                typed -> Colour.read(typed.startsWith("#") ? typed : "#" + typed)
                         .orElseThrow(() -> new BadInput("problem.setting-colour"))
                         .hex());
     }

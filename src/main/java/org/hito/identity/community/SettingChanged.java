@@ -8,4 +8,8 @@ import org.jspecify.annotations.Nullable;
  * @param setting the setting's name
  * @param grounds the reasons for the change, if any were given
  */
-public record SettingChanged(String setting, String before, String after, @Nullable String grounds) {}
+public record SettingChanged(
+        String setting,
+        String before,
+        String after,
+        @Nullable String grounds) {}

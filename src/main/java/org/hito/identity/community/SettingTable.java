@@ -43,8 +43,7 @@ class SettingTable {
     }
 
     void put(String name, StoredSetting storedSetting) {
-        jdbc.sql(
-                        """
+        jdbc.sql("""
                         INSERT INTO community_setting (name, value, changed_by, changed_at) VALUES (?, ?, ?, ?)
                         ON CONFLICT (name) DO UPDATE SET value = excluded.value, changed_by = excluded.changed_by,
                           changed_at = excluded.changed_at

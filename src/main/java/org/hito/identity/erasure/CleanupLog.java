@@ -26,13 +26,10 @@ public class CleanupLog {
 
     public void note(StorageCategory kind, int number) {
         if (number > 0) {
-            jdbc.sql(
-                            """
+            jdbc.sql("""
                             INSERT INTO keeping_gone AS g (kind, day, number) VALUES (?, ?, ?) ON CONFLICT (kind) DO UPDATE
                             SET day = excluded.day, number = excluded.number + CASE WHEN g.day = excluded.day THEN g.number ELSE 0 END
-                            """)
-                    .params(kind.name(), calendar.today(), number)
-                    .update();
+                            """).params(kind.name(), calendar.today(), number).update();
         }
     }
 

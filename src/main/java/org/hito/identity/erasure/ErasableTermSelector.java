@@ -52,7 +52,11 @@ class ErasableTermSelector {
      * @param retainedActions the number of decisions and payments that the person took part in, whose records keep the name
      * @param lastAct the time of the last of them, or null if there is none
      */
-    record Verdict(List<String> going, List<AmbiguousTerm> shared, long acts, @Nullable Instant lastAct) {}
+    record Verdict(
+            List<String> going,
+            List<AmbiguousTerm> shared,
+            long acts,
+            @Nullable Instant lastAct) {}
 
     private record RetainedActions(long count, @Nullable Instant last) {}
 
@@ -121,8 +125,7 @@ class ErasableTermSelector {
 
     private RetainedActions retainedActions(List<UUID> own) {
         int years = Objects.requireNonNull(RetentionPeriod.DECISIONS.years());
-        return jdbc.sql(
-                        """
+        return jdbc.sql("""
                         SELECT count(*), max(e.at) FROM audit_entry e LEFT JOIN audit_value v USING (stream, seq)
                         WHERE e.event = ANY (:staying) AND e.at > :since
                           AND (e.actor = ANY (:own) OR EXISTS (SELECT 1 FROM unnest(:own) id WHERE position(id::text IN v.data) > 0))

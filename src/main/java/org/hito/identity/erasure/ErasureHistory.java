@@ -68,8 +68,7 @@ public class ErasureHistory {
 
     /** Newest first. */
     public List<ErasureEntry> inAuditLog() {
-        return jdbc.sql(
-                        """
+        return jdbc.sql("""
                         SELECT e.at, e.actor, e.seq, d ->> 'ground' AS ground, CASE WHEN jsonb_exists(d, 'person') THEN 'person' ELSE 'contact' END AS kind,
                           coalesce(d ->> 'person', d ->> 'contact') AS id, coalesce((d ->> 'acts')::bigint, 0) AS acts, d #>> '{stays,until}' AS until,
                           coalesce((d #>> '{stays,inDecisions}')::bigint, 0) + coalesce((d #>> '{stays,inMoney}')::bigint, 0) AS named

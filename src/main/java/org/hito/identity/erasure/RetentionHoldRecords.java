@@ -66,8 +66,7 @@ class RetentionHoldRecords implements RecordDeclaration {
                                 List.of(HOLD),
                                 List.of(GROUNDS, AUTHOR, "settledAt"),
                                 Match.LAST,
-                                listed(
-                                        """
+                                listed("""
                                         SELECT id AS hold, lifted_for AS grounds, lifted_by AS actor, lifted_at AS "settledAt" FROM keeping_hold
                                         WHERE lifted_at IS NOT NULL
                                         """),

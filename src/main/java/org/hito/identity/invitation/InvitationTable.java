@@ -23,8 +23,7 @@ class InvitationTable {
 
     private static final Rows<Invitation> ROW = Rows.of(Invitation.class);
 
-    private static final String SELECT =
-            """
+    private static final String SELECT = """
             SELECT i.person AS id, i.person, p.username, p.display_name, p.email,
               ARRAY(SELECT r.role FROM person_role r WHERE r.person = p.id ORDER BY r.role) AS roles,
               CASE WHEN i.taken_up_at IS NOT NULL OR p.password_hash IS NOT NULL THEN 'TAKEN_UP'
@@ -44,8 +43,7 @@ class InvitationTable {
 
     /** Stores a new link, which invalidates the previous one. */
     void put(UUID person, String token, UUID by, Instant expires, boolean mailed) {
-        jdbc.sql(
-                        """
+        jdbc.sql("""
                         INSERT INTO invitation (person, hash, invited_by, made_at, expires_at, mailed)
                         VALUES (:person, :hash, :by, :now, :expires, :mailed)
                         ON CONFLICT (person) DO UPDATE SET hash = excluded.hash, invited_by = excluded.invited_by,
@@ -91,8 +89,7 @@ class InvitationTable {
 
     /** Returns whether this call accepted the invitation. Of two concurrent calls, only one does. */
     boolean markAccepted(String token) {
-        return jdbc.sql(
-                                """
+        return jdbc.sql("""
                                 UPDATE invitation SET taken_up_at = :now
                                 WHERE hash = :hash AND taken_up_at IS NULL AND withdrawn_at IS NULL AND expires_at > :now
                                 """)

@@ -77,11 +77,16 @@ public class PersonInvitations {
      * @param language the language of this and later mails, es or en; null for Spanish
      */
     public record NewInvitation(
-            String displayName, String email, Set<Role> roles, @Nullable UUID seat, @Nullable String language) {}
+            String displayName,
+            String email,
+            Set<Role> roles,
+            @Nullable UUID seat,
+            @Nullable String language) {}
 
     /** @param path the page on which the invitation is accepted; null if the link was mailed */
     @Schema(name = "Sent")
-    public record IssuedInvitation(UUID person, String username, @Secret @Nullable String path, Instant expiresAt) {}
+    public record IssuedInvitation(
+            UUID person, String username, @Secret @Nullable String path, Instant expiresAt) {}
 
     /** Whether links go by mail. */
     public boolean byMail() {

@@ -80,8 +80,7 @@ class PasskeyTable implements UserCredentialRepository {
     public void save(CredentialRecord key) {
         Bytes attestation = key.getAttestationObject();
         Bytes clientData = key.getAttestationClientDataJSON();
-        jdbc.sql(
-                        """
+        jdbc.sql("""
                         INSERT INTO passkey (id, person, label, credential, public_key, signatures, verified, transports, backup_eligible,
                           backed_up, attestation, client_data, made_at)
                         VALUES (:id, :person, :label, :credential, :publicKey, :signatures, :verified, :transports, :eligible,

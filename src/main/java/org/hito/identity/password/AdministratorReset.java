@@ -67,13 +67,10 @@ public final class AdministratorReset {
     }
 
     private Administrator find(String username) {
-        List<Administrator> all = jdbc.sql(
-                        """
+        List<Administrator> all = jdbc.sql("""
                         SELECT p.id, p.username, p.display_name FROM person p JOIN person_role r ON r.person = p.id
                         WHERE r.role = 'ADMINISTRATOR' AND p.enabled AND NOT p.service ORDER BY p.username
-                        """)
-                .query(Administrator.class)
-                .list();
+                        """).query(Administrator.class).list();
         if (all.isEmpty()) {
             throw new StartupRefused(
                     "This installation has no administrator yet. Start the server and open /first-administrator.");

@@ -40,7 +40,9 @@ public class ChangeOwnPassword
     /** @param id null for an API call */
     public record Session(@Nullable String id) {}
 
-    public record Change(@Verbatim @Nullable String current, @Verbatim @Nullable String password) {}
+    public record Change(
+            @Verbatim @Nullable String current,
+            @Verbatim @Nullable String password) {}
 
     private final PasswordChange passwords;
     private final AccountVersions versions;

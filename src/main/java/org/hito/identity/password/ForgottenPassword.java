@@ -85,8 +85,7 @@ public class ForgottenPassword {
     }
 
     private void write(String who, String to) {
-        List<UUID> known = jdbc.sql(
-                        """
+        List<UUID> known = jdbc.sql("""
                         SELECT id FROM person WHERE email IS NOT NULL AND (username = :who OR lower(email) = :who)
                         ORDER BY created_at LIMIT :most
                         """)

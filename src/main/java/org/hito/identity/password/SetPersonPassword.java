@@ -33,7 +33,9 @@ import org.springframework.http.HttpStatus;
 public class SetPersonPassword
         implements InputCommand<PersonId, SetPersonPassword.NewPassword, None>, Versioned<PersonId> {
 
-    public record NewPassword(@Schema(requiredMode = RequiredMode.REQUIRED) @Verbatim @Nullable String password) {}
+    public record NewPassword(
+            @Schema(requiredMode = RequiredMode.REQUIRED) @Verbatim @Nullable
+            String password) {}
 
     private final PasswordChange passwords;
     private final People people;

@@ -44,8 +44,7 @@ public class SignInLinks {
     private static final int MAX_ACCOUNTS_PER_ADDRESS = 5;
 
     /** An account without a password signs in only at its provider. This is checked when a link is sent and again when it is used. */
-    private static final String ELIGIBLE =
-            """
+    private static final String ELIGIBLE = """
             p.enabled AND p.password_hash IS NOT NULL AND p.email IS NOT NULL AND (:demo OR NOT p.demo)
             AND NOT EXISTS (SELECT 1 FROM person_role r WHERE r.person = p.id AND r.role IN ('ADMINISTRATOR', 'AUDITOR'))
             """;
@@ -118,8 +117,7 @@ public class SignInLinks {
 
     private void sendTo(PersonView person, String browser, String to) {
         String token = SecretToken.random();
-        jdbc.sql(
-                        """
+        jdbc.sql("""
                         INSERT INTO sign_in_link (hash, person, browser, mailed_to, expires_at)
                         SELECT ?, id, ?, sha256(convert_to(email, 'UTF8')), ? FROM person WHERE id = ?
                         """)
@@ -143,13 +141,11 @@ public class SignInLinks {
         if (!offered()) {
             return Optional.empty();
         }
-        return jdbc.sql(
-                        """
+        return jdbc.sql("""
                         SELECT p.id FROM sign_in_link l JOIN person p ON p.id = l.person
                         WHERE l.hash = :hash AND l.browser = :browser AND l.expires_at > :now
                           AND l.mailed_to = sha256(convert_to(p.email, 'UTF8')) AND
-                        """
-                                + ELIGIBLE)
+                        """ + ELIGIBLE)
                 .param("hash", SecretToken.hash(token))
                 .param("browser", SecretToken.hash(browser))
                 .param("now", PeopleQueries.utc(clock.instant()))

@@ -30,8 +30,7 @@ import org.springframework.stereotype.Component;
 @Component
 public class PeopleQueries {
 
-    private static final String SELECT =
-            """
+    private static final String SELECT = """
             SELECT p.id, p.username, p.display_name, p.enabled AND (:demo OR NOT p.demo) AS enabled, p.organisation, p.service,
               ARRAY(SELECT r.role FROM person_role r WHERE r.person = p.id) AS roles
             FROM person p
@@ -67,8 +66,7 @@ public class PeopleQueries {
     }
 
     List<Addressee> addressees(Collection<UUID> ids) {
-        return jdbc.sql(
-                        """
+        return jdbc.sql("""
                         SELECT p.id, p.display_name, p.email FROM person p
                         WHERE p.id = ANY(:ids) AND p.email IS NOT NULL AND p.enabled AND (:demo OR NOT p.demo)
                         """)
@@ -93,21 +91,16 @@ public class PeopleQueries {
     }
 
     List<PersonView> enabledWith(Role role) {
-        return select(
-                        """
+        return select("""
                         WHERE p.enabled AND (:demo OR NOT p.demo)
                           AND NOT p.service AND EXISTS (SELECT 1 FROM person_role r WHERE r.person = p.id AND r.role = :role)
                         ORDER BY lower(p.display_name), p.id
-                        """)
-                .param("role", role.name())
-                .query(PeopleQueries::view)
-                .list();
+                        """).param("role", role.name()).query(PeopleQueries::view).list();
     }
 
     /** Finds the holder of a valid token, if they may sign in. */
     public Optional<TokenHolder> byToken(byte[] hash, Instant now) {
-        return jdbc.sql(
-                        """
+        return jdbc.sql("""
                         SELECT p.id, p.username, p.display_name, true AS enabled, p.organisation, p.service,
                           ARRAY(SELECT r.role FROM person_role r WHERE r.person = p.id) AS roles,
                           t.id AS token, t.scope, t.topics, t.areas, t.last_used_at

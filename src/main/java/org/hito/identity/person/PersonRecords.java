@@ -79,8 +79,7 @@ public class PersonRecords implements RecordDeclaration, AuditBackfill {
     private static final String IN_ACCOUNT = "SELECT id AS person, enabled::text AS enabled FROM person";
 
     /** The access as pages show it, including for earlier dates. Selects only rows that differ from the account. */
-    private static final String ON_A_DAY =
-            """
+    private static final String ON_A_DAY = """
             SELECT p.id AS person, a.enabled::text AS enabled FROM person p LEFT JOIN person_access a ON a.person = p.id
             WHERE a.enabled IS DISTINCT FROM p.enabled
             """;
@@ -195,14 +194,10 @@ public class PersonRecords implements RecordDeclaration, AuditBackfill {
                         List.of(PERSON),
                         List.of(NAME),
                         Match.COPY,
-                        rows.of(
-                                "/people/{id}",
-                                PERSON,
-                                """
+                        rows.of("/people/{id}", PERSON, """
                                 SELECT id AS person, CASE WHEN organisation IS NULL THEN display_name ELSE username END AS name FROM person
                                 WHERE organisation IS NULL OR username <> 'erased-' || left(id::text, 8)
-                                """,
-                                PersonRecords::withoutMark),
+                                """, PersonRecords::withoutMark),
                         new Names())
                 .since(NAME);
     }
@@ -220,10 +215,7 @@ public class PersonRecords implements RecordDeclaration, AuditBackfill {
                         List.of(PERSON),
                         List.of(USERNAME, "serviceAccount"),
                         Match.LAST,
-                        rows.of(
-                                "/people/{id}",
-                                PERSON,
-                                """
+                        rows.of("/people/{id}", PERSON, """
                                 SELECT id AS person, nullif(username, 'erased-' || left(id::text, 8)) AS username,
                                   nullif(service, false) AS "serviceAccount"
                                 FROM person
@@ -260,8 +252,7 @@ public class PersonRecords implements RecordDeclaration, AuditBackfill {
 
     /** Earlier releases logged an address only when it changed. */
     private List<AuditEntry> storedAddresses() {
-        return jdbc.sql(
-                        """
+        return jdbc.sql("""
                         SELECT id, display_name, email FROM person
                         WHERE organisation IS NULL AND NOT service AND username <> 'erased-' || left(id::text, 8)
                         ORDER BY username
@@ -314,8 +305,10 @@ public class PersonRecords implements RecordDeclaration, AuditBackfill {
             return Optional.of(new DisplayedRecords(AuditStream.SYSTEM, Set.of(ROLE, PERSON, ACCOUNT)));
         }
         return ONE.thing(page)
-                .map(person -> new DisplayedRecords(AuditStream.SYSTEM, Set.of(ROLE), it -> person.toString()
-                        .equals(it.ids().get(PERSON))))
+                .map(person -> new DisplayedRecords(
+                        AuditStream.SYSTEM,
+                        Set.of(ROLE),
+                        it -> person.toString().equals(it.ids().get(PERSON))))
                 .or(() -> named(page));
     }
 
@@ -334,8 +327,7 @@ public class PersonRecords implements RecordDeclaration, AuditBackfill {
     /** Builds the entries for roles that were granted before grants were logged. */
     @Override
     public List<AuditEntry> entries() {
-        return jdbc.sql(
-                        """
+        return jdbc.sql("""
                         SELECT p.id, CASE WHEN p.organisation IS NULL THEN p.display_name ELSE p.username END AS name, u.role
                         FROM person_role_untold u JOIN person p ON p.id = u.person ORDER BY p.username, u.role
                         """)
@@ -353,8 +345,7 @@ public class PersonRecords implements RecordDeclaration, AuditBackfill {
      * @param early true for the roles listed as granted before grants were logged, false for the others
      */
     private List<Row> held(boolean early) {
-        return rows(jdbc.sql(
-                        """
+        return rows(jdbc.sql("""
                         SELECT p.id, k.role, r.role AS held FROM person p
                           CROSS JOIN (SELECT unnest(?::text[]) UNION SELECT role::text FROM person_role) k (role)
                           LEFT JOIN person_role r ON r.person = p.id AND r.role = k.role

@@ -82,8 +82,10 @@ class RegisteredPeople implements People, PeopleNames {
         request.name(ids);
         return ids.isEmpty()
                 ? Map.of()
-                : RequestCache.read(new These(Set.copyOf(ids)), () -> queries.byIds(Set.copyOf(ids)).stream()
-                        .collect(Collectors.toUnmodifiableMap(PersonView::id, Function.identity())));
+                : RequestCache.read(
+                        new These(Set.copyOf(ids)),
+                        () -> queries.byIds(Set.copyOf(ids)).stream()
+                                .collect(Collectors.toUnmodifiableMap(PersonView::id, Function.identity())));
     }
 
     private record These(Set<UUID> people) {}

@@ -31,7 +31,12 @@ class LinkedAccountTable {
 
     /** @param label the text by which the person recognises the account */
     record LinkedAccount(
-            UUID id, UUID person, String provider, String label, Instant joinedAt, @Nullable Instant lastAt) {}
+            UUID id,
+            UUID person,
+            String provider,
+            String label,
+            Instant joinedAt,
+            @Nullable Instant lastAt) {}
 
     /** Takes a lock, so that concurrent sign-ins with the same account run one after the other. */
     Optional<LinkedAccount> of(VerifiedAccount account) {
@@ -56,8 +61,7 @@ class LinkedAccountTable {
 
     UUID add(UUID person, VerifiedAccount account) {
         UUID id = UUID.randomUUID();
-        jdbc.sql(
-                        """
+        jdbc.sql("""
                         INSERT INTO person_account (id, person, provider, issuer, subject, label, joined_at)
                         VALUES (:id, :person, :provider, :issuer, :subject, :label, :now)
                         """)
@@ -87,8 +91,7 @@ class LinkedAccountTable {
 
     /** Names of the enabled people whose latest sign-in with this provider came without their groups. */
     List<String> withGroupOverage(String provider) {
-        return jdbc.sql(
-                        """
+        return jdbc.sql("""
                         SELECT p.display_name FROM person_account a JOIN person p ON p.id = a.person
                         WHERE a.group_overage AND a.provider = :provider AND p.enabled ORDER BY p.display_name
                         """)

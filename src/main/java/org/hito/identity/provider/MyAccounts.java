@@ -27,7 +27,12 @@ public class MyAccounts {
      * @param provider the provider's display name
      * @param label the provider's name for the account, usually a mail address
      */
-    public record MyAccount(UUID id, String provider, String label, Instant joinedAt, @Nullable Instant lastAt) {}
+    public record MyAccount(
+            UUID id,
+            String provider,
+            String label,
+            Instant joinedAt,
+            @Nullable Instant lastAt) {}
 
     public List<MyAccount> mine() {
         return accounts.of(currentUser.person()).stream()

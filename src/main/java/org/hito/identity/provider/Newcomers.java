@@ -82,8 +82,7 @@ public class Newcomers {
             return List.of();
         }
         return jdbc
-                .sql(
-                        """
+                .sql("""
                         SELECT id, provider, name, email, first_at, last_at FROM newcomer
                         WHERE last_at > :old ORDER BY last_at DESC, id LIMIT :most
                         """)
@@ -102,8 +101,7 @@ public class Newcomers {
         jdbc.sql("DELETE FROM newcomer WHERE last_at < :old")
                 .param("old", at(clock.instant().minus(KEPT)))
                 .update();
-        boolean known = jdbc.sql(
-                                """
+        boolean known = jdbc.sql("""
                         UPDATE newcomer SET name = :name, email = :email, last_at = :now
                         WHERE issuer = :issuer AND subject = :subject
                         """)
@@ -115,8 +113,7 @@ public class Newcomers {
                         .update()
                 > 0;
         if (!known) {
-            jdbc.sql(
-                            """
+            jdbc.sql("""
                             INSERT INTO newcomer (id, provider, issuer, subject, name, email, first_at, last_at)
                             VALUES (:id, :provider, :issuer, :subject, :name, :email, :now, :now) ON CONFLICT DO NOTHING
                             """)

@@ -139,8 +139,8 @@ class RoleRules {
         Optional<Role> role = Arrays.stream(Role.values())
                 .filter(it -> it.name().equalsIgnoreCase(name))
                 .findFirst();
-        return role.orElseThrow(
-                () -> new StartupRefused("%s names no role. Roles are %s, and %s for people who come in without one."
+        return role.orElseThrow(() ->
+                new StartupRefused("%s names no role. Roles are %s, and %s for people who come in without one."
                         .formatted(
                                 setting,
                                 Arrays.stream(Role.values())

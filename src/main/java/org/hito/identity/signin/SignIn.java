@@ -112,8 +112,7 @@ public class SignIn {
     }
 
     private Optional<Credentials> credentials(String username) {
-        return jdbc.sql(
-                        """
+        return jdbc.sql("""
                         SELECT id, username, password_hash FROM person
                         WHERE password_hash IS NOT NULL AND (:demo OR NOT demo) AND (username = :username
                           OR lower(email) = :username AND 1 = (SELECT count(*) FROM person WHERE lower(email) = :username))

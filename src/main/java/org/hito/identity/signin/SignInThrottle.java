@@ -118,7 +118,8 @@ public class SignInThrottle {
         return SecretToken.hash(String.join("\u0000", parts));
     }
 
-    private record Attempts(byte[] key, int count, Instant last, @Nullable Instant blockedUntil, boolean told) {
+    private record Attempts(
+            byte[] key, int count, Instant last, @Nullable Instant blockedUntil, boolean told) {
 
         boolean blockedAt(Instant now) {
             return blockedUntil != null && now.isBefore(blockedUntil);

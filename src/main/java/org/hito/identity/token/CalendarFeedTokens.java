@@ -50,8 +50,7 @@ public class CalendarFeedTokens {
     @Transactional
     public String create(Locale language) {
         String secret = SecretToken.random();
-        jdbc.sql(
-                        """
+        jdbc.sql("""
                         INSERT INTO calendar_address (person, hash, language, created_at) VALUES (:person, :hash, :language, :now)
                         ON CONFLICT (person) DO UPDATE
                           SET hash = excluded.hash, language = excluded.language, created_at = excluded.created_at

@@ -44,12 +44,11 @@ class RevokePersonToken
     @Override
     public Token find(Target target) {
         UUID person = target.id("problem.person-not-found");
-        String back =
-                switch (Objects.toString(target.parameter("from"), "")) {
-                    case "list" -> "/tokens";
-                    case "service" -> "/service-accounts/" + person;
-                    default -> "/people/" + person;
-                };
+        String back = switch (Objects.toString(target.parameter("from"), "")) {
+            case "list" -> "/tokens";
+            case "service" -> "/service-accounts/" + person;
+            default -> "/people/" + person;
+        };
         return new Token(person, target.id("token", "problem.token-not-found"), back);
     }
 

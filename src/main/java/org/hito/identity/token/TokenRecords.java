@@ -56,10 +56,7 @@ class TokenRecords implements RecordDeclaration {
                         List.of(NAME),
                         FIELDS,
                         Comparison.Match.COPY,
-                        rows.of(
-                                PAGE + "#token-{id}",
-                                NAME,
-                                """
+                        rows.of(PAGE + "#token-{id}", NAME, """
                                 SELECT id AS token, person AS "owner", name AS "tokenName", scope AS "tokenScope",
                                   expires_at AS "tokenExpiry", to_json(topics) AS "tokenTopics:json",
                           to_json(areas) AS "tokenAreas:json"

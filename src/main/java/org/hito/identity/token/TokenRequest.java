@@ -12,26 +12,32 @@ import org.jspecify.annotations.Nullable;
 
 /** The requested properties of a new token. Every field is optional. */
 public record TokenRequest(
-        @Schema(description = "What the token is for", example = "Power BI") @Nullable String name,
+        @Schema(description = "What the token is for", example = "Power BI") @Nullable
+        String name,
+
         @Schema(
-                        description = "WRITE if absent",
-                        allowableValues = {"READ", "WRITE", "WORKER"})
-                @Nullable
-                String scope,
+                description = "WRITE if absent",
+                allowableValues = {"READ", "WRITE", "WORKER"})
+        @Nullable
+        String scope,
+
         @Schema(
-                        description =
-                                "A timestamp with an offset, or the last valid day. By default 30 days from now, and at most 366")
-                @Nullable
-                String expiresAt,
+                description =
+                        "A timestamp with an offset, or the last valid day. By default 30 days from now, and at most 366")
+        @Nullable
+        String expiresAt,
+
         @Schema(description = "The topics of a WORKER token; every topic if absent") @Nullable
-                List<@Nullable String> topics,
+        List<@Nullable String> topics,
+
         @ArraySchema(
-                        arraySchema =
-                                @Schema(description = "The parts of the API that the token may call; all if absent"),
-                        schema = @Schema(implementation = TokenArea.class))
-                @Nullable
-                List<@Nullable String> areas,
+                arraySchema = @Schema(description = "The parts of the API that the token may call; all if absent"),
+                schema = @Schema(implementation = TokenArea.class))
+        @Nullable
+        List<@Nullable String> areas,
+
         @Schema(description = "For administrators: the service account that will own the token") @Nullable
-                UUID serviceAccount,
+        UUID serviceAccount,
+
         @JsonAnySetter @Schema(hidden = true) @Nullable Map<String, @Nullable Object> others)
         implements ExtraKeys {}

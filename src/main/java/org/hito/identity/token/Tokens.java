@@ -42,8 +42,7 @@ public class Tokens {
      * A token needs a warning a week before it expires, or halfway through a shorter life. Throw-away tokens get none: those that
      * last a day at most, and unnamed ones that no program keeps using.
      */
-    private static final String EXPIRING =
-            """
+    private static final String EXPIRING = """
             NOT warned AND expires_at > :now AND expires_at > created_at + interval '1 day'
               AND expires_at - least(interval '7 days', (expires_at - created_at) / 2) <= :now
               AND (name IS NOT NULL OR last_used_at > greatest(created_at + interval '1 day', expires_at - interval '14 days'))
@@ -52,8 +51,7 @@ public class Tokens {
     /** The last use is stored at most once in this interval, so that read requests rarely write. */
     private static final Duration NOTED_EVERY = Duration.ofHours(1);
 
-    private static final String VALID =
-            """
+    private static final String VALID = """
             SELECT t.id, t.name, t.scope, t.topics, t.areas, t.created_at, t.expires_at, t.last_used_at,
               p.id AS owner_id, p.display_name AS owner_name, p.service AS owner_service_account
             FROM access_token t JOIN person p ON p.id = t.person WHERE t.expires_at > :now
@@ -136,8 +134,7 @@ public class Tokens {
         List<String> areas = terms.areas() == null
                 ? null
                 : terms.areas().stream().map(TokenArea::name).toList();
-        jdbc.sql(
-                        """
+        jdbc.sql("""
                         INSERT INTO access_token (id, person, hash, created_at, expires_at, name, scope, topics, areas)
                         VALUES (:id, :person, :hash, :now, :expires, :name, :scope, :topics::text[], :areas::text[])
                         """)

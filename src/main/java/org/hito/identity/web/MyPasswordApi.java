@@ -34,7 +34,9 @@ class MyPasswordApi {
 
     /** @param token the secret of the link that an administrator created */
     @Schema(name = "ByLink")
-    record PasswordLinkRequest(@Secret @Nullable String token, @Secret @Nullable String password) {}
+    record PasswordLinkRequest(
+            @Secret @Nullable String token,
+            @Secret @Nullable String password) {}
 
     @PostMapping("/api/new-password")
     @ResponseStatus(HttpStatus.NO_CONTENT)

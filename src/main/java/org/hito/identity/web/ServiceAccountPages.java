@@ -46,7 +46,10 @@ class ServiceAccountPages {
 
     /** A browser sends nothing for unticked boxes, which here means none and not unchanged. */
     record AccountForm(
-            @Nullable String name, @Nullable Role role, @Nullable Set<UUID> initiatives, @Nullable Boolean enabled) {
+            @Nullable String name,
+            @Nullable Role role,
+            @Nullable Set<UUID> initiatives,
+            @Nullable Boolean enabled) {
 
         ServiceAccountInput toInput() {
             return new ServiceAccountInput(

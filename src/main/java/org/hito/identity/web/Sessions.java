@@ -79,8 +79,11 @@ public class Sessions {
      *
      * @param method null after a mailed link
      */
-    private record HalfIn(UUID person, @Nullable Elsewhere elsewhere, Instant since, @Nullable CheckMethod method)
-            implements Serializable {
+    private record HalfIn(
+            UUID person,
+            @Nullable Elsewhere elsewhere,
+            Instant since,
+            @Nullable CheckMethod method) implements Serializable {
 
         @Serial
         private static final long serialVersionUID = 1;

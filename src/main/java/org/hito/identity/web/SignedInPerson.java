@@ -12,7 +12,8 @@ import org.springframework.security.core.AuthenticatedPrincipal;
  *
  * @param token the id of the API token used, or null in a session
  */
-public record SignedInPerson(UUID personId, String username, @Nullable UUID token)
+public record SignedInPerson(
+        UUID personId, String username, @Nullable UUID token)
         implements PersonPrincipal, AuthenticatedPrincipal, Serializable {
 
     @Serial

@@ -102,8 +102,9 @@ public class ClosureOutcomes {
     }
 
     private Map<String, Row> rows(UUID initiative) {
-        return RequestCache.read(new CacheKey(initiative), () -> read(List.of(initiative)).stream()
-                        .findFirst())
+        return RequestCache.read(
+                        new CacheKey(initiative),
+                        () -> read(List.of(initiative)).stream().findFirst())
                 .map(InitiativeOutcomes::things)
                 .orElse(Map.of());
     }

@@ -19,5 +19,6 @@ public record NeedsReported(UUID initiative, String form, List<Need> needs) {
      * @param reportedBy the name of the firm, as typed
      * @param area the value of the form's area field, or null if the form has none
      */
-    public record Need(String what, String reportedBy, @Nullable String area) {}
+    public record Need(
+            String what, String reportedBy, @Nullable String area) {}
 }

@@ -18,7 +18,11 @@ import org.springframework.web.util.UriComponentsBuilder;
  * @param called the search terms for the name or reference, or empty
  * @param chosen the selected initiative
  */
-public record InitiativeChoice(List<Option> options, boolean many, String called, @Nullable UUID chosen) {
+public record InitiativeChoice(
+        List<Option> options,
+        boolean many,
+        String called,
+        @Nullable UUID chosen) {
 
     public record Option(UUID id, String name) {}
 

@@ -13,11 +13,20 @@ import org.jspecify.annotations.Nullable;
  * OpenAPI types.
  */
 public record InitiativeFilterParams(
-        @Parameter(schema = @Schema(type = "string")) @Nullable String q,
-        @Parameter(schema = @Schema(implementation = InitiativeStatus.class)) @Nullable InitiativeStatus status,
-        @Parameter(schema = @Schema(implementation = Phase.class)) @Nullable Phase phase,
-        @Parameter(schema = @Schema(type = "boolean", defaultValue = "false")) @Nullable Boolean late,
-        @Parameter(schema = @Schema(type = "boolean", defaultValue = "false")) @Nullable Boolean mine) {
+        @Parameter(schema = @Schema(type = "string")) @Nullable
+        String q,
+
+        @Parameter(schema = @Schema(implementation = InitiativeStatus.class)) @Nullable
+        InitiativeStatus status,
+
+        @Parameter(schema = @Schema(implementation = Phase.class)) @Nullable
+        Phase phase,
+
+        @Parameter(schema = @Schema(type = "boolean", defaultValue = "false")) @Nullable
+        Boolean late,
+
+        @Parameter(schema = @Schema(type = "boolean", defaultValue = "false")) @Nullable
+        Boolean mine) {
 
     public InitiativeList.Filter toFilter() {
         return new InitiativeList.Filter(status, phase, q, Boolean.TRUE.equals(late), Boolean.TRUE.equals(mine));

@@ -39,16 +39,13 @@ public class InitiativeList {
     private static final String ORDER = " ORDER BY lower(i.name), i.id";
 
     /** Milestones are joined only to the rows of the page, after these are selected. */
-    private static final String ROWS =
-            """
+    private static final String ROWS = """
             SELECT i.id, i.reference, i.name, lower(i.name) AS sort_name, i.status, i.phase, i.director, i.stand_in, i.stand_in_until, i.demo, i.exclusion, i.registered_at,
               i.held_until, i.whole, m.statuses, m.rounds, m.planned, m.first, m.decided, m.brought_in, m.undocumented
             FROM (SELECT i.*, seen.whole FROM initiative i
               CROSS JOIN LATERAL (SELECT coalesce(%1$s, false) AS whole) seen
                   WHERE (%1$s OR :names) %2$s
-            """
-                    + ORDER
-                    + """
+            """ + ORDER + """
              LIMIT :rows) i
             CROSS JOIN LATERAL (SELECT array_agg(status ORDER BY position) AS statuses, array_agg(round ORDER BY position) AS rounds,
               array_agg(planned ORDER BY position) AS planned, array_agg(decided ORDER BY position) AS decided,
@@ -57,14 +54,12 @@ public class InitiativeList {
                 WHERE c.initiative = initiative_milestone.initiative AND c.phase = initiative_milestone.phase ORDER BY c.id LIMIT 1), planned)
                 ORDER BY position) AS first
               FROM initiative_milestone WHERE initiative = i.id) m
-            """
-                    + ORDER;
+            """ + ORDER;
 
     private static final String MINE =
             " AND EXISTS (SELECT 1 FROM hito_past.team_today t WHERE t.initiative = i.id AND t.person = :person)";
 
-    private static final String LATE =
-            """
+    private static final String LATE = """
              AND seen.whole AND i.status NOT IN ('CLOSED', 'ON_HOLD') AND EXISTS (SELECT 1 FROM initiative_milestone c WHERE c.initiative = i.id
               AND c.phase = i.phase AND c.planned < :today AND c.status NOT IN ('APPROVED', 'APPROVED_WITH_CONDITIONS'))
             """;
@@ -127,7 +122,10 @@ public class InitiativeList {
      *
      * @param standIn the acting director until that day, or null
      */
-    public record DirectorNames(String director, @Nullable String standIn, @Nullable LocalDate until) {}
+    public record DirectorNames(
+            String director,
+            @Nullable String standIn,
+            @Nullable LocalDate until) {}
 
     /**
      * An initiative in a list.
@@ -223,8 +221,7 @@ public class InitiativeList {
         if (team.rolesOf(people.current().id()).isEmpty()) {
             return List.of();
         }
-        List<UUID> late = jdbc.sql(
-                        """
+        List<UUID> late = jdbc.sql("""
                         SELECT i.id FROM initiative_milestone c JOIN initiative i ON i.id = c.initiative AND i.phase = c.phase
                         WHERE c.planned < :today AND c.status NOT IN ('APPROVED', 'APPROVED_WITH_CONDITIONS')
                           AND i.status NOT IN ('CLOSED', 'ON_HOLD')
@@ -275,7 +272,8 @@ public class InitiativeList {
     /** The ids of all initiatives of which the current user sees more than the name. */
     public List<UUID> visible() {
         return RequestCache.read(
-                new VisibleTo(people.current().id()), () -> access.bind(jdbc.sql(InitiativeAccess.ALL_SEEN))
+                new VisibleTo(people.current().id()),
+                () -> access.bind(jdbc.sql(InitiativeAccess.ALL_SEEN))
                         .query(UUID.class)
                         .list());
     }

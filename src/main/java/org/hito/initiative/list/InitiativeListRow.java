@@ -25,7 +25,10 @@ import org.jspecify.annotations.Nullable;
  * invalid stored status is listed by name only and allows no action.
  */
 record InitiativeListRow(
-        InitiativeList.Row row, String sortName, @Nullable UUID standIn, @Nullable LocalDate standInUntil) {
+        InitiativeList.Row row,
+        String sortName,
+        @Nullable UUID standIn,
+        @Nullable LocalDate standInUntil) {
 
     static InitiativeListRow of(ResultSet row, LocalDate today) throws SQLException {
         String phase = row.getString("phase");

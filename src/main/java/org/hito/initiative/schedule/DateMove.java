@@ -10,4 +10,9 @@ import org.jspecify.annotations.Nullable;
  * @param wasOverdue whether the old date had been missed. A date that passes during a hold does not count as missed
  * @param grounds the reason; null if an API client or an earlier Hito version gave none
  */
-public record DateMove(LocalDate from, LocalDate to, LocalDate on, boolean wasOverdue, @Nullable String grounds) {}
+public record DateMove(
+        LocalDate from,
+        LocalDate to,
+        LocalDate on,
+        boolean wasOverdue,
+        @Nullable String grounds) {}

@@ -93,16 +93,18 @@ public class DateMoves {
 
     /** An initiative without moves is left out. */
     public Map<UUID, Moves> inAll(Collection<UUID> initiatives) {
-        return RequestCache.read(new Key(Set.copyOf(initiatives)), () -> entries(initiatives).stream()
-                .flatMap(it -> parse(it).stream())
-                .collect(groupingBy(
-                        Parsed::initiative,
-                        collectingAndThen(groupingBy(Parsed::id, mapping(Parsed::move, toList())), Moves::new))));
+        return RequestCache.read(
+                new Key(Set.copyOf(initiatives)),
+                () -> entries(initiatives).stream()
+                        .flatMap(it -> parse(it).stream())
+                        .collect(groupingBy(
+                                Parsed::initiative,
+                                collectingAndThen(
+                                        groupingBy(Parsed::id, mapping(Parsed::move, toList())), Moves::new))));
     }
 
     private List<Entry> entries(Collection<UUID> initiatives) {
-        return jdbc.sql(
-                        """
+        return jdbc.sql("""
                         SELECT stream, event, at,
                           coalesce((SELECT data FROM audit_value v WHERE v.stream = e.stream AND v.seq = e.seq), '{}') AS data
                         FROM audit_entry e

@@ -23,7 +23,8 @@ import org.springframework.stereotype.Component;
 public class MilestonePlanHistory {
 
     /** @param by the name of the user who made the change, or null */
-    public record Change(LocalDate before, LocalDate after, @Nullable String by, Instant at) {}
+    public record Change(
+            LocalDate before, LocalDate after, @Nullable String by, Instant at) {}
 
     /**
      * @param first the date planned when the initiative was registered

@@ -21,7 +21,12 @@ public class PlanChanges {
 
     /** @param person null if no user made the change */
     public record PlanChange(
-            UUID initiative, Phase phase, LocalDate before, LocalDate after, @Nullable UUID person, Instant at) {}
+            UUID initiative,
+            Phase phase,
+            LocalDate before,
+            LocalDate after,
+            @Nullable UUID person,
+            Instant at) {}
 
     private final JdbcClient jdbc;
 
@@ -30,8 +35,7 @@ public class PlanChanges {
     }
 
     public void store(UUID initiative, Move move, @Nullable UUID person, Instant at) {
-        jdbc.sql(
-                        """
+        jdbc.sql("""
                         INSERT INTO initiative_plan_change (initiative, phase, day_before, day_after, person, at)
                         VALUES (:initiative, :phase, :before, :after, :person, :at)
                         """)

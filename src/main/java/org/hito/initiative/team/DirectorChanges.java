@@ -96,8 +96,7 @@ public class DirectorChanges {
             UUID insteadOf,
             Instant since,
             @Nullable LocalDate until) {
-        jdbc.sql(
-                        """
+        jdbc.sql("""
                         INSERT INTO initiative_direction (id, initiative, kind, person, instead_of, since, until)
                         VALUES (:id, :initiative, :kind, :person, :insteadOf, :since, :until)
                         """)

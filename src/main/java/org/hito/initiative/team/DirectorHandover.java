@@ -101,8 +101,9 @@ public class DirectorHandover {
     public void returnToDirector(UUID id, @Nullable String grounds) {
         Instant now = clock.instant();
         initiatives
-                .change(id, initiative -> Optional.ofNullable(initiative.standIn())
-                        .map(standIn -> {
+                .change(
+                        id,
+                        initiative -> Optional.ofNullable(initiative.standIn()).map(standIn -> {
                             endStandIn(initiative, now);
                             auditLog.record(
                                     entry(id, InitiativeAuditEvents.STAND_IN_OVER, standIn, initiative.director())

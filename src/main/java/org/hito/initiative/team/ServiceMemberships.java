@@ -36,17 +36,11 @@ class ServiceMemberships implements ServiceInitiatives {
     @Override
     public Map<UUID, List<ServiceInitiative>> of(Collection<UUID> accounts) {
         record Membership(UUID person, ServiceInitiative initiative) {}
-        return jdbc
-                .sql(
-                        """
+        return jdbc.sql("""
                         SELECT m.person, i.id AS initiative_id, i.name AS initiative_name
                         FROM initiative_member m JOIN initiative i ON i.id = m.initiative
                         WHERE m.person = ANY (?) ORDER BY lower(i.name), i.id
-                        """)
-                .param(accounts.toArray(UUID[]::new))
-                .query(Rows.of(Membership.class))
-                .list()
-                .stream()
+                        """).param(accounts.toArray(UUID[]::new)).query(Rows.of(Membership.class)).list().stream()
                 .collect(Collectors.groupingBy(
                         Membership::person, Collectors.mapping(Membership::initiative, Collectors.toList())));
     }

@@ -9,4 +9,9 @@ import org.jspecify.annotations.Nullable;
  *
  * @param successor who takes over the open work of a person who leaves; null for the director
  */
-public record TeamChanged(UUID initiative, UUID person, TeamRole role, boolean joined, @Nullable UUID successor) {}
+public record TeamChanged(
+        UUID initiative,
+        UUID person,
+        TeamRole role,
+        boolean joined,
+        @Nullable UUID successor) {}

@@ -25,7 +25,8 @@ public class TeamGaps {
     private static final int LIMIT = 20;
 
     /** @param person the name of the member, or null if the director is missing */
-    public record Gap(UUID initiative, String name, @Nullable String person) {}
+    public record Gap(
+            UUID initiative, String name, @Nullable String person) {}
 
     private final JdbcClient jdbc;
     private final Team team;
@@ -60,8 +61,7 @@ public class TeamGaps {
 
     /** The first open initiatives without an active director. */
     public List<Gap> withoutDirector() {
-        return gaps(
-                """
+        return gaps("""
                 SELECT i.id AS initiative, i.name, NULL AS person FROM initiative i
                 WHERE i.status <> 'CLOSED' AND NOT EXISTS (
                   SELECT 1 FROM initiative_member m JOIN person_view p ON p.id = m.person
@@ -72,8 +72,7 @@ public class TeamGaps {
 
     /** The first professionals and secretaries whose account is disabled or lacks the role. Only earlier releases left such rows. */
     public List<Gap> mismatches() {
-        return gaps(
-                """
+        return gaps("""
                 SELECT DISTINCT i.id AS initiative, i.name, p.display_name AS person
                 FROM initiative_member m JOIN initiative i ON i.id = m.initiative JOIN person_view p ON p.id = m.person
                 WHERE m.role IN ('PROFESSIONAL', 'SECRETARY')

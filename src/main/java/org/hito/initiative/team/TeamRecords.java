@@ -79,15 +79,13 @@ class TeamRecords implements RecordDeclaration {
                                 List.of(),
                                 List.of(Team.TOLD, Team.SINCE),
                                 Match.COPY,
-                                of(
-                                        """
+                                of("""
                                         SELECT i.id AS initiative, (SELECT coalesce(jsonb_agg(jsonb_build_object('person', m.person, 'role', m.role)
                                           ORDER BY m.role, m.person), '[]') FROM initiative_member m WHERE m.initiative = i.id) AS "team:json",
                                           (SELECT coalesce(jsonb_agg(m.since ORDER BY m.role, m.person), '[]') FROM initiative_member m
                                             WHERE m.initiative = i.id) AS "teamSince:json"
                                         FROM initiative i
-                                        """,
-                                        AuditedRows.moments(Team.SINCE)))
+                                        """, AuditedRows.moments(Team.SINCE)))
                         .since(Team.TOLD, Team.SINCE),
                 new Comparison(
                         INITIATIVE,

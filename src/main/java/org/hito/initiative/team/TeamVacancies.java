@@ -16,8 +16,7 @@ import org.springframework.stereotype.Component;
 @Component
 class TeamVacancies implements SeatsToFill {
 
-    private static final String VACANT =
-            """
+    private static final String VACANT = """
             SELECT i.id AS initiative, i.name, i.reference, beside.role FROM initiative i, unnest(?::text[]) AS beside (role)
             WHERE i.status NOT IN ('CLOSED', 'ON_HOLD')
               AND NOT EXISTS (SELECT 1 FROM initiative_member m WHERE m.initiative = i.id AND m.role = beside.role)

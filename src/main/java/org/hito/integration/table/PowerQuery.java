@@ -11,8 +11,7 @@ import org.hito.audit.record.LiveColumn;
 public final class PowerQuery {
 
     /** {@code Unescape} removes the apostrophe that guards against formulas. Excel never calculates a value that a query has loaded. */
-    private static final String QUERY =
-            """
+    private static final String QUERY = """
             let
                 Source = Web.Contents("%s",
                     [RelativePath = "%s.csv", Headers = [#"Accept-Language" = "%s"]]),

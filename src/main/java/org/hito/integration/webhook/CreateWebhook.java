@@ -32,13 +32,18 @@ public class CreateWebhook implements InputCommand<None, CreateWebhook.WebhookRe
 
     public record WebhookRequest(
             @Schema(description = "The receiver's HTTP or HTTPS address.", requiredMode = Schema.RequiredMode.REQUIRED)
-                    @Nullable
-                    String url,
+            @Nullable
+            String url,
+
             @Schema(description = "Event types, or patterns such as `hito.milestone.*`. Absent or empty means all.")
-                    @Nullable
-                    List<String> types,
-            @Schema(description = "The default is the URL's host.") @Nullable String name,
-            @Schema(description = "`CLOUDEVENTS`, the default, or `TEAMS`.") @Nullable String format) {
+            @Nullable
+            List<String> types,
+
+            @Schema(description = "The default is the URL's host.") @Nullable
+            String name,
+
+            @Schema(description = "`CLOUDEVENTS`, the default, or `TEAMS`.") @Nullable
+            String format) {
 
         /** Omits the URL, which may be a credential. */
         @Override

@@ -31,11 +31,14 @@ public class EditWebhook implements InputCommand<Webhook, EditWebhook.WebhookCha
 
     public record WebhookChange(
             @Schema(description = "The receiver's new address. Absent or empty keeps the current one.") @Nullable
-                    String url,
+            String url,
+
             @Schema(description = "Event types, or patterns such as `hito.milestone.*`. An empty list means all.")
-                    @Nullable
-                    List<String> types,
-            @Schema(description = "An empty name means the URL's host.") @Nullable String name) {
+            @Nullable
+            List<String> types,
+
+            @Schema(description = "An empty name means the URL's host.") @Nullable
+            String name) {
 
         /** Omits the URL, which may be a credential. */
         @Override

@@ -58,9 +58,11 @@ public class WebhookAlerts implements PendingActions, MeterBinder {
                 .description(
                         "Webhooks with a delivery that has been failing for a minute or more, or that Hito has paused.")
                 .register(registry);
-        Gauge.builder("hito.webhooks.undelivered", () -> all.stream()
-                        .mapToInt(it -> it.pending() + it.failed())
-                        .sum())
+        Gauge.builder(
+                        "hito.webhooks.undelivered",
+                        () -> all.stream()
+                                .mapToInt(it -> it.pending() + it.failed())
+                                .sum())
                 .description("Webhook deliveries that are pending or have failed.")
                 .register(registry);
     }

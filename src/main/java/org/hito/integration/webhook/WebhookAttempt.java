@@ -9,7 +9,10 @@ import org.springframework.http.HttpStatus;
  *
  * @param retryAfter the time before which the receiver wants no further request
  */
-record WebhookAttempt(@Nullable Integer httpStatus, @Nullable DeliveryFailure failure, @Nullable Instant retryAfter) {
+record WebhookAttempt(
+        @Nullable Integer httpStatus,
+        @Nullable DeliveryFailure failure,
+        @Nullable Instant retryAfter) {
 
     static WebhookAttempt answered(int status, @Nullable Instant retryAfter) {
         return switch (status / 100) {

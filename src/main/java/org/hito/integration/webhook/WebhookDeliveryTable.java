@@ -17,8 +17,7 @@ import org.springframework.stereotype.Component;
 class WebhookDeliveryTable {
 
     /** Whether delivery {@code d} of webhook {@code w} is due. A first attempt observes Retry-After, but does not wait for the next probe. */
-    static final String DUE =
-            """
+    static final String DUE = """
             d.state = 'PENDING' AND d.next_attempt_at <= :now AND (w.retry_after IS NULL OR w.retry_after <= :now)
             AND (d.failing_since IS NULL OR w.next_probe_at IS NULL OR w.next_probe_at <= :now)
             """;
@@ -43,19 +42,21 @@ class WebhookDeliveryTable {
      *
      * @param failingSince the earliest failure among them
      */
-    record Backlog(Webhook webhook, int pending, int failed, @Nullable Instant failingSince) {}
+    record Backlog(
+            Webhook webhook,
+            int pending,
+            int failed,
+            @Nullable Instant failingSince) {}
 
     /** @param webhook null for all webhooks */
     List<Backlog> backlogs(@Nullable UUID webhook) {
-        return jdbc.sql(
-                        """
+        return jdbc.sql("""
                         SELECT * FROM integration_webhook w, LATERAL (
                           SELECT count(*) FILTER (WHERE state = 'PENDING') AS pending, count(*) FILTER (WHERE state = 'FAILED') AS failed,
                                  min(d.failing_since) AS first_failure
                           FROM integration_delivery d WHERE d.webhook = w.id AND state <> 'DELIVERED' AND %s) backlog
                         WHERE w.id = coalesce(CAST(? AS uuid), w.id) ORDER BY w.created_at, w.id
-                        """
-                                .formatted(NOT_A_TEST))
+                        """.formatted(NOT_A_TEST))
                 .param(webhook)
                 .query((row, number) -> {
                     Timestamp since = row.getTimestamp("first_failure");
@@ -79,12 +80,10 @@ class WebhookDeliveryTable {
     }
 
     Optional<WebhookDelivery> nextDue(UUID webhook, Instant now) {
-        return jdbc.sql(
-                        """
+        return jdbc.sql("""
                         SELECT d.* FROM integration_delivery d JOIN integration_webhook w ON w.id = d.webhook
                         WHERE d.webhook = :webhook AND %s ORDER BY d.next_attempt_at, d.seq LIMIT 1
-                        """
-                                .formatted(DUE))
+                        """.formatted(DUE))
                 .param("webhook", webhook)
                 .param("now", Timestamp.from(now))
                 .query(ROW)
@@ -92,8 +91,7 @@ class WebhookDeliveryTable {
     }
 
     UUID add(UUID webhook, WebhookMessages.Message message, Instant now) {
-        return jdbc.sql(
-                        """
+        return jdbc.sql("""
                         INSERT INTO integration_delivery (webhook, event_id, event_type, body, created_at, next_attempt_at)
                         VALUES (?, ?, ?, ?, ?, ?) RETURNING id
                         """)
@@ -105,8 +103,7 @@ class WebhookDeliveryTable {
     /** @param retryAt when to retry if the attempt failed, or null to give up */
     WebhookDelivery recordAttempt(UUID id, WebhookAttempt webhookAttempt, Instant now, @Nullable Instant retryAt) {
         DeliveryState afterFailure = retryAt == null ? DeliveryState.FAILED : DeliveryState.PENDING;
-        return jdbc.sql(
-                        """
+        return jdbc.sql("""
                         UPDATE integration_delivery
                         SET state = :state, attempts = attempts + 1, last_attempt_at = :now, next_attempt_at = :next, http_status = :status,
                             failure = :failure, failing_since = CASE WHEN :state <> 'DELIVERED' THEN coalesce(failing_since, :now) END

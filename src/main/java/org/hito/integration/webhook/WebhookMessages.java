@@ -52,11 +52,10 @@ class WebhookMessages {
     }
 
     Message of(Webhook webhook, Event event) {
-        String body =
-                switch (webhook.format()) {
-                    case CLOUDEVENTS -> cloudEvents.json(event);
-                    case TEAMS -> teamsMessage(event);
-                };
+        String body = switch (webhook.format()) {
+            case CLOUDEVENTS -> cloudEvents.json(event);
+            case TEAMS -> teamsMessage(event);
+        };
         return new Message(event.id().toString(), event.type(), body);
     }
 
@@ -83,12 +82,13 @@ class WebhookMessages {
                 .put("weight", "Bolder")
                 .put("wrap", true);
         // Unlike a TextBlock, a TextRun shows Markdown as it is, so a name cannot add a link.
-        initiativeName(event).ifPresent(name -> body.addObject()
-                .put("type", "RichTextBlock")
-                .putArray("inlines")
-                .addObject()
-                .put("type", "TextRun")
-                .put("text", name));
+        initiativeName(event)
+                .ifPresent(name -> body.addObject()
+                        .put("type", "RichTextBlock")
+                        .putArray("inlines")
+                        .addObject()
+                        .put("type", "TextRun")
+                        .put("text", name));
         card.putArray("actions")
                 .addObject()
                 .put("type", "Action.OpenUrl")

@@ -47,8 +47,7 @@ class WebhookTable {
     }
 
     void add(Webhook it) {
-        jdbc.sql(
-                        """
+        jdbc.sql("""
                         INSERT INTO integration_webhook (id, name, url, secret, origin, types, format, created_at, feed_position)
                         VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?)
                         """)
@@ -123,16 +122,14 @@ class WebhookTable {
 
     /** Claims those of the webhooks that have due deliveries and no sender. */
     List<UUID> claimDue(List<UUID> ids, UUID claim, Instant now) {
-        return jdbc.sql(
-                        """
+        return jdbc.sql("""
                         UPDATE integration_webhook SET claim = :claim, claimed_until = :until WHERE id IN (
                           SELECT id FROM integration_webhook w
                           WHERE id = ANY (:ids) AND NOT paused AND (claimed_until IS NULL OR claimed_until <= :now)
                             AND EXISTS (SELECT 1 FROM integration_delivery d WHERE d.webhook = w.id AND %s)
                           FOR UPDATE SKIP LOCKED)
                         RETURNING id
-                        """
-                                .formatted(WebhookDeliveryTable.DUE))
+                        """.formatted(WebhookDeliveryTable.DUE))
                 .param("ids", ids.toArray(UUID[]::new))
                 .param("claim", claim)
                 .param("now", Timestamp.from(now))

@@ -38,12 +38,11 @@ class ReleaseMatter implements MatterHandler {
 
     @Override
     public void decided(RoundClosed event) {
-        ReleaseStatus status =
-                switch (event.outcome()) {
-                    case APPROVED, APPROVED_WITH_CONDITIONS -> ReleaseStatus.APPROVED;
-                    case RETURNED -> ReleaseStatus.RETURNED;
-                    case REJECTED -> ReleaseStatus.REJECTED;
-                };
+        ReleaseStatus status = switch (event.outcome()) {
+            case APPROVED, APPROVED_WITH_CONDITIONS -> ReleaseStatus.APPROVED;
+            case RETURNED -> ReleaseStatus.RETURNED;
+            case REJECTED -> ReleaseStatus.REJECTED;
+        };
         releases.findByItem(event.item().id()).ifPresent(it -> end(it, status));
     }
 

@@ -62,11 +62,13 @@ record OutdatedTexts(
             return Stream.empty();
         }
         List<Link> original = before.process(file).links();
-        return after.process(file).links().stream().flatMap(link -> original.stream()
-                .filter(it -> it.source().equals(link.source()) && it.target().equals(link.target()))
-                .flatMap(it -> gone(it.condition(), link.condition()))
-                .filter(number -> mentions(link.label(), number))
-                .map(number -> warning(file, link.source(), "number", link.label(), number)));
+        return after.process(file).links().stream()
+                .flatMap(link -> original.stream()
+                        .filter(it ->
+                                it.source().equals(link.source()) && it.target().equals(link.target()))
+                        .flatMap(it -> gone(it.condition(), link.condition()))
+                        .filter(number -> mentions(link.label(), number))
+                        .map(number -> warning(file, link.source(), "number", link.label(), number)));
     }
 
     /** Checks the rule's description, and the sentence with which Hito explains its result. */

@@ -20,8 +20,7 @@ class RecordedEvaluations {
     static final int MAX_PER_TABLE = 200;
 
     /** The conditions match the index {@code audit_entry_evaluations}. */
-    private static final String LATEST =
-            """
+    private static final String LATEST = """
             SELECT latest.stream, latest.seq FROM unnest(CAST(:decisions AS text[])) AS wanted (decision) CROSS JOIN LATERAL (
               SELECT stream, seq FROM audit_entry
               WHERE event IN ('initiative.check-completed', 'initiative.check-met', 'initiative.check-not-met', 'project.scope-clear',

@@ -223,8 +223,8 @@ final class DiagramRouter {
                 }
             }
         }
-        routes.removeIf(
-                it -> !docksAt(it.subList(0, 2), source) || !docksAt(it.subList(it.size() - 2, it.size()), target));
+        routes.removeIf(it ->
+                !docksAt(it.subList(0, 2), source) || !docksAt(it.subList(it.size() - 2, it.size()), target));
         return routes;
     }
 

@@ -181,12 +181,11 @@ record DraftFile(String name, SortedMap<String, byte[]> own) {
 
     /** The Spanish title. */
     String title() {
-        String title =
-                switch (type()) {
-                    case FORM -> json().title();
-                    case PROCESS -> xml().first("process").getAttribute("name");
-                    case TABLE -> xml().first("decision").getAttribute("name");
-                };
+        String title = switch (type()) {
+            case FORM -> json().title();
+            case PROCESS -> xml().first("process").getAttribute("name");
+            case TABLE -> xml().first("decision").getAttribute("name");
+        };
         return title.isBlank() ? id() : title;
     }
 }

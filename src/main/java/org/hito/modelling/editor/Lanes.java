@@ -32,13 +32,14 @@ final class Lanes {
 
     /** The lane of these performers. If they have none, it is added below the lane of the neighbour. */
     Optional<Element> forPerformers(String who, BilingualText name, Element neighbour) {
-        return of(neighbour).map(above -> Stream.concat(
-                        model.all("userTask").stream()
-                                .filter(it -> AssigneeOptions.of(it).equals(who))
-                                .flatMap(it -> of(it).stream()),
-                        model.where("lane", "name", name.spanish()).stream())
-                .findFirst()
-                .orElseGet(() -> add(name, above)));
+        return of(neighbour)
+                .map(above -> Stream.concat(
+                                model.all("userTask").stream()
+                                        .filter(it -> AssigneeOptions.of(it).equals(who))
+                                        .flatMap(it -> of(it).stream()),
+                                model.where("lane", "name", name.spanish()).stream())
+                        .findFirst()
+                        .orElseGet(() -> add(name, above)));
     }
 
     void assign(Optional<Element> lane, Element... nodes) {

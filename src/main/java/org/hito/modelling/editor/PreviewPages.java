@@ -36,7 +36,11 @@ import tools.jackson.databind.node.JsonNodeFactory;
 @Controller
 class PreviewPages {
 
-    record TaskPreview(String name, String instructions, String who, @Nullable Integer dueDays) {}
+    record TaskPreview(
+            String name,
+            String instructions,
+            String who,
+            @Nullable Integer dueDays) {}
 
     private final ModelReleases releases;
     private final Drafts drafts;

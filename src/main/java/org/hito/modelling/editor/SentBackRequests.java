@@ -55,8 +55,9 @@ final class SentBackRequests {
     private static void ignoreLimits(ProcessGraph graph) {
         Map<Element, String> additions = new HashMap<>();
         for (Element step : graph.model().all("*")) {
-            sentBack(graph, step).ifPresent(clause -> ConditionalBranches.around(graph, step)
-                    .forEach(it -> additions.merge(it, " || " + clause, String::concat)));
+            sentBack(graph, step)
+                    .ifPresent(clause -> ConditionalBranches.around(graph, step)
+                            .forEach(it -> additions.merge(it, " || " + clause, String::concat)));
         }
         for (Element flow : graph.model().all("sequenceFlow")) {
             String condition = ProcessGraph.condition(flow) + additions.getOrDefault(flow, "");

@@ -49,24 +49,22 @@ public class BulkMigrationQueue {
     }
 
     public BulkMigrationProgress progress(UUID source) {
-        return RequestCache.read(new ProgressOf(source), () -> jdbc.sql(
-                        """
+        return RequestCache.read(
+                new ProgressOf(source),
+                () -> jdbc.sql("""
                         SELECT count(*) FILTER (WHERE state = 'PENDING')::int AS pending, count(*) FILTER (WHERE state = 'READY')::int AS ready,
                           count(*) FILTER (WHERE state = 'QUEUED')::int AS queued, count(*) FILTER (WHERE state = 'MIGRATED')::int AS migrated,
                           count(*) FILTER (WHERE state = 'BLOCKED')::int AS blocked
-                        """
-                                + FROM + "WHERE r.source = ?")
-                .param(source)
-                .query(Rows.of(BulkMigrationProgress.class))
-                .single());
+                        """ + FROM + "WHERE r.source = ?")
+                        .param(source)
+                        .query(Rows.of(BulkMigrationProgress.class))
+                        .single());
     }
 
     /** Blocked initiatives first, then by name. */
     public PageOf<BulkMigrationItem> items(UUID source, @Nullable String after, int limit) {
         Cursor cursor = Cursor.parse(after, 3);
-        List<BulkMigrationItem> rows = jdbc.sql(
-                        "SELECT i.initiative, n.name, i.state, i.changes" + FROM
-                                + """
+        List<BulkMigrationItem> rows = jdbc.sql("SELECT i.initiative, n.name, i.state, i.changes" + FROM + """
                         JOIN initiative_view n ON n.id = i.initiative
                         WHERE r.source = ? AND (i.state <> 'BLOCKED', n.name, n.id::text) > (? <> 'BLOCKED', ?, ?)
                         ORDER BY i.state <> 'BLOCKED', n.name, n.id::text LIMIT ?
@@ -98,8 +96,7 @@ public class BulkMigrationQueue {
 
     /** @return how many initiatives were ready for this target */
     int queueMigrations(UUID source, UUID target, SkippedSteps skipped, String grounds, UUID person) {
-        return jdbc.sql(
-                        """
+        return jdbc.sql("""
                         WITH started AS (UPDATE modelling_bulk_run SET skipped = ?, grounds = ?, person = ? WHERE source = ? AND target = ? RETURNING id)
                         UPDATE modelling_bulk_item SET state = 'QUEUED', failures = 0 FROM started WHERE run = started.id AND state = 'READY'
                         """)

@@ -26,9 +26,15 @@ public class MigrateInitiative
      * @param fingerprint optional, from the rehearsal
      */
     public record MigrationRequest(
-            @Schema(requiredMode = RequiredMode.REQUIRED) @Nullable String release,
-            @Schema(requiredMode = RequiredMode.REQUIRED) @Nullable String grounds,
-            @Schema(requiredMode = RequiredMode.REQUIRED) @Nullable String skipped,
+            @Schema(requiredMode = RequiredMode.REQUIRED) @Nullable
+            String release,
+
+            @Schema(requiredMode = RequiredMode.REQUIRED) @Nullable
+            String grounds,
+
+            @Schema(requiredMode = RequiredMode.REQUIRED) @Nullable
+            String skipped,
+
             @Nullable String fingerprint) {}
 
     private final Migrations migrations;

@@ -34,8 +34,11 @@ public class StartBulkMigration
 
     /** @param skipped CATCH_UP or WAIVE */
     public record BulkMigrationRequest(
-            @Schema(requiredMode = RequiredMode.REQUIRED) @Nullable String grounds,
-            @Schema(requiredMode = RequiredMode.REQUIRED) @Nullable String skipped) {}
+            @Schema(requiredMode = RequiredMode.REQUIRED) @Nullable
+            String grounds,
+
+            @Schema(requiredMode = RequiredMode.REQUIRED) @Nullable
+            String skipped) {}
 
     private final BulkMigrationQueue queue;
     private final ModelReleases releases;

@@ -31,8 +31,9 @@ record ReleaseMerge(Map<String, byte[]> base, Map<String, byte[]> draft, Map<Str
     /** The active files with the draft's changes. The draft wins a conflict, as its problem has announced. */
     Map<String, byte[]> merged() {
         Map<String, byte[]> merged = apply(base, draft, active);
-        RegionFolder.ENGLISH.stream().filter(this::changedInBoth).forEach(name -> mergedTexts(name)
-                .ifPresent(it -> merged.put(name, it)));
+        RegionFolder.ENGLISH.stream()
+                .filter(this::changedInBoth)
+                .forEach(name -> mergedTexts(name).ifPresent(it -> merged.put(name, it)));
         return merged;
     }
 

@@ -33,16 +33,14 @@ class ReleaseRecords implements RecordDeclaration {
                             ModellingAuditEvents.MODEL_RELEASE_ACTIVATED_AT_START))
             .collect(Collectors.toUnmodifiableSet());
 
-    private static final String ROWS =
-            """
+    private static final String ROWS = """
             SELECT id AS release, number, description, status AS "releaseStatus", hash AS sha256, revision AS "releaseRevision",
               base AS "baseRelease", item AS "releaseItem", activated_at AS "activatedAt"
             FROM modelling_release
             """;
 
     /** Computes {@link ReleaseFiles#hash} from the stored files. */
-    private static final String FILE_HASHES =
-            """
+    private static final String FILE_HASHES = """
             SELECT r.id AS release, (
               SELECT encode(sha256(convert_to('{' || coalesce(string_agg(
                 to_json(f.name) || ':"' || encode(sha256(f.content), 'hex') || '"', ',' ORDER BY f.name COLLATE "C"), '') || '}', 'UTF8')), 'hex')

@@ -65,8 +65,7 @@ class ReleaseTable {
 
     /** The caller holds the deployment lock, so the next number is free. */
     ModelRelease addDraft(String description, @Nullable UUID base, SortedMap<String, byte[]> files) {
-        ModelRelease draft = jdbc.sql(
-                        """
+        ModelRelease draft = jdbc.sql("""
                         INSERT INTO modelling_release (id, number, description, status, hash, revision, base)
                         VALUES (?, (SELECT coalesce(max(number), 0) + 1 FROM modelling_release), ?, 'DRAFT', ?, 1, ?) RETURNING *
                         """)

@@ -26,7 +26,8 @@ import org.jspecify.annotations.Nullable;
 class RemoveReleaseFile implements InputCommand<ModelRelease, RemoveReleaseFile.FileToRemove, ModelRelease> {
 
     /** @param revision the revision of the draft that the caller has seen; the default is the current one */
-    public record FileToRemove(@Nullable String name, @Nullable Integer revision) {}
+    public record FileToRemove(
+            @Nullable String name, @Nullable Integer revision) {}
 
     private final ModelReleases releases;
 

@@ -18,7 +18,9 @@ record OAuth2Settings(
         @DefaultValue("") String tokenUri,
         @DefaultValue("") String clientId,
         @DefaultValue("") String clientSecret,
-        @DefaultValue("https://outlook.office365.com/.default") String scope) {
+
+        @DefaultValue("https://outlook.office365.com/.default")
+        String scope) {
 
     boolean enabled() {
         return !(tokenUri.isBlank() && clientId.isBlank() && clientSecret.isBlank());

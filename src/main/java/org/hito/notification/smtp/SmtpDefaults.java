@@ -57,8 +57,9 @@ final class SmtpDefaults {
     }
 
     private static boolean configuresTls(Map<Object, Object> properties, String prefix) {
-        return properties.keySet().stream().map(String::valueOf).anyMatch(key -> Stream.of(
-                        "ssl.", "starttls.", "socketFactory")
-                .anyMatch(it -> key.startsWith(prefix + it)));
+        return properties.keySet().stream()
+                .map(String::valueOf)
+                .anyMatch(key ->
+                        Stream.of("ssl.", "starttls.", "socketFactory").anyMatch(it -> key.startsWith(prefix + it)));
     }
 }

@@ -26,7 +26,13 @@ class NotificationPreferenceApi {
     }
 
     record OwnMail(
-            UUID id, String kind, String subject, String text, Instant at, String state, @Nullable Instant sentAt) {}
+            UUID id,
+            String kind,
+            String subject,
+            String text,
+            Instant at,
+            String state,
+            @Nullable Instant sentAt) {}
 
     @GetMapping("/api/me/notifications")
     @Operation(operationId = "choice_read", summary = "Read your notification preferences")

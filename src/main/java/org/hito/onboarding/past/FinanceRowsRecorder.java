@@ -132,11 +132,12 @@ class FinanceRowsRecorder {
                 .put("form", "CASH");
         row.choice("source", ContributionSource.class).ifPresent(it -> form.put("source", it.name()));
         row.amount("amount", currency).ifPresent(it -> form.put("amount", it));
-        row.choice("inKind", InKind.class).ifPresent(it -> form.put("form", "IN_KIND")
-                .put("inKind", it.name())
-                .put("quantity", 1)
-                .put("unit", workbook.format(Message.of("past.default-unit")))
-                .put("valuation", Valuation.AGREED.name()));
+        row.choice("inKind", InKind.class)
+                .ifPresent(it -> form.put("form", "IN_KIND")
+                        .put("inKind", it.name())
+                        .put("quantity", 1)
+                        .put("unit", workbook.format(Message.of("past.default-unit")))
+                        .put("valuation", Valuation.AGREED.name()));
         if (!form.has("inKind") && row.says(IN_KIND)) {
             row.fault("inKind", Message.of("past.problem.in-kind"));
         }

@@ -41,8 +41,9 @@ class PlanRowsRecorder {
     void record(HistoricalDataImportRun workbook) {
         SortedMap<Integer, List<HistoricalSheetRow>> years = new TreeMap<>(Comparator.reverseOrder());
         for (HistoricalSheetRow row : workbook.rows(PastSheet.PLANS)) {
-            year(row, workbook).ifPresent(year -> years.computeIfAbsent(year, it -> new ArrayList<>())
-                    .add(row));
+            year(row, workbook)
+                    .ifPresent(year ->
+                            years.computeIfAbsent(year, it -> new ArrayList<>()).add(row));
         }
         UUID initiative = workbook.initiative().id();
         years.forEach((year, rows) -> {
@@ -51,8 +52,9 @@ class PlanRowsRecorder {
             } else if (plans.exists(initiative, year)) {
                 rows.forEach(it -> it.note("ALREADY_STORED", "year"));
             } else {
-                read(year, rows).ifPresent(plan -> workbook.record(rows.get(0), () -> plans.add(initiative, plan))
-                        .ifPresent(item -> added(plan, item, workbook)));
+                read(year, rows)
+                        .ifPresent(plan -> workbook.record(rows.get(0), () -> plans.add(initiative, plan))
+                                .ifPresent(item -> added(plan, item, workbook)));
             }
         });
     }

@@ -22,7 +22,11 @@ import org.jspecify.annotations.Nullable;
  *
  * @param error the key of a message whose argument is the text of the cell
  */
-record CellAnswer(FieldCell source, List<String> values, @Nullable String error, @Nullable Note note) {
+record CellAnswer(
+        FieldCell source,
+        List<String> values,
+        @Nullable String error,
+        @Nullable Note note) {
 
     /** How an answer differs from its cell. These are the codes of the warnings. */
     enum Note {

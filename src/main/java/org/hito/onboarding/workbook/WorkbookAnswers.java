@@ -40,7 +40,12 @@ final class WorkbookAnswers {
     private static final Pattern TOTAL = Pattern.compile("(?i)((sub|grand? )?total(e?s)?|suma?) ");
 
     /** @param index of the record in its list */
-    private record Origin(SheetPart part, int index, String sheet, int row, @Nullable CellAnswer answer) {}
+    private record Origin(
+            SheetPart part,
+            int index,
+            String sheet,
+            int row,
+            @Nullable CellAnswer answer) {}
 
     private final InitiativeSchema schema;
     private final InitiativeImportExample example;

@@ -34,12 +34,16 @@ import tools.jackson.databind.node.ObjectNode;
 public class WorkbookImports {
 
     /** @param batch the id with which the import is annulled */
-    public record ImportedWorkbook(UUID initiative, @JsonProperty("import") UUID batch, List<ImportWarning> warnings) {}
+    public record ImportedWorkbook(
+            UUID initiative, @JsonProperty("import") UUID batch, List<ImportWarning> warnings) {}
 
     private record Recorded(UUID initiative, List<ImportItem> items, List<String> decisions) {}
 
     /** @param recorded null if the workbook has errors */
-    private record Run(ObjectNode data, WorkbookReport report, @Nullable Recorded recorded) {}
+    private record Run(
+            ObjectNode data,
+            WorkbookReport report,
+            @Nullable Recorded recorded) {}
 
     private final InitiativeImporter importer;
     private final HistoricalDataRecorder historicalDataRecorder;

@@ -38,13 +38,14 @@ final class WorkbookReport implements HistoricalDataProblems {
         answers = mapping.answers();
         remarks = new ArrayList<>(mapping.remarks());
         mapping.problems().forEach(it -> fault("", 0, "", it, ""));
-        mapping.sheets().forEach(mapped -> mapped.openQuestions()
-                .forEach(it -> fault(
-                        mapped.sheet().name(),
-                        it.rows().stream().min(Integer::compare).orElse(0),
-                        "",
-                        it.problem(),
-                        "")));
+        mapping.sheets()
+                .forEach(mapped -> mapped.openQuestions()
+                        .forEach(it -> fault(
+                                mapped.sheet().name(),
+                                it.rows().stream().min(Integer::compare).orElse(0),
+                                "",
+                                it.problem(),
+                                "")));
     }
 
     @Override

@@ -33,16 +33,12 @@ class AgreementTable {
 
     /** The signatures of all versions, newest first. After a merge they belong to the surviving organisation. */
     List<Signature> signatures(UUID initiative) {
-        return jdbc.sql(
-                        """
+        return jdbc.sql("""
                         SELECT s.id, s.initiative, s.version, coalesce(o.merged_into, o.id) AS organisation, s.signer, s.signed_on, s.on_paper,
                           s.evidence, s.person, s.at
                         FROM operation_signature s JOIN organisation_view o ON o.id = s.organisation
                         WHERE s.initiative = ? ORDER BY s.version DESC, s.at DESC, s.id
-                        """)
-                .param(initiative)
-                .query(SIGNATURE)
-                .list();
+                        """).param(initiative).query(SIGNATURE).list();
     }
 
     void add(Agreement it) {
@@ -57,8 +53,7 @@ class AgreementTable {
 
     void add(Signature it) {
         try {
-            jdbc.sql(
-                            """
+            jdbc.sql("""
                             INSERT INTO operation_signature (id, initiative, version, organisation, signer, signed_on, on_paper, evidence, person, at)
                             VALUES (:id, :initiative, :version, :organisation, :signer, :signed, :paper, :evidence, :person, :at)
                             """)

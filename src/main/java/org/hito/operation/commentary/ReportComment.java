@@ -14,6 +14,9 @@ public record ReportComment(
         @Audited("reportComment") UUID id,
         UUID initiative,
         @Audited("reportCutOff") @Listed("cut-off") LocalDate day,
-        @Audited("reportCommentText") @Listed(value = "comment", title = true) String text,
+
+        @Audited("reportCommentText") @Listed(value = "comment", title = true)
+        String text,
+
         @Listed("written-by") String author,
         @Audited("reportCommentDay") LocalDate writtenOn) {}

@@ -13,5 +13,5 @@ import org.jspecify.annotations.Nullable;
  */
 @Schema(name = "SentPreparation")
 public record BackingPreparationRequest(
-        @Nullable String prepared, @JsonAnySetter @Schema(hidden = true) @Nullable Map<String, @Nullable Object> others)
-        implements ExtraKeys {}
+        @Nullable String prepared,
+        @JsonAnySetter @Schema(hidden = true) @Nullable Map<String, @Nullable Object> others) implements ExtraKeys {}

@@ -39,8 +39,7 @@ class BackingTable {
      */
     Map<UUID, JsonNode> hypotheses(Collection<UUID> initiatives) {
         return jdbc
-                .sql(
-                        """
+                .sql("""
                         SELECT DISTINCT ON (initiative) initiative, data FROM inbox_entry_view
                         WHERE form = 'formulate-hypothesis' AND initiative = ANY (?) ORDER BY initiative, at DESC, id
                         """)
@@ -64,8 +63,7 @@ class BackingTable {
     }
 
     void store(Backing it, UUID reportedBy) {
-        jdbc.sql(
-                        """
+        jdbc.sql("""
                         INSERT INTO operation_backing (id, initiative, kind, name, ends, prepared, prepared_at, told_by)
                         VALUES (?, ?, ?, ?, ?, ?, ?, ?)
                         ON CONFLICT (id) DO UPDATE SET prepared = EXCLUDED.prepared, prepared_at = EXCLUDED.prepared_at, told_by = EXCLUDED.told_by

@@ -20,9 +20,15 @@ record FiledLetter(
         @Audited("letterDirection") @Listed("kind") LetterDirection direction,
         @Audited("day") @Listed("date") LocalDate day,
         @Audited("letterParty") @Listed("letter-party") String party,
-        @Audited("letterSubject") @Listed(value = "topic", title = true) String subject,
-        @Audited(value = "documents", as = Audited.Content.FILES) List<String> files,
-        @Audited("letterAnnulled") @Listed("letter-annulled") boolean annulled) {
+
+        @Audited("letterSubject") @Listed(value = "topic", title = true)
+        String subject,
+
+        @Audited(value = "documents", as = Audited.Content.FILES)
+        List<String> files,
+
+        @Audited("letterAnnulled") @Listed("letter-annulled")
+        boolean annulled) {
 
     /** Whether a letter was received or sent. */
     public enum LetterDirection {

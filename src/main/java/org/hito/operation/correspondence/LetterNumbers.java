@@ -22,8 +22,7 @@ import tools.jackson.databind.node.ObjectNode;
 class LetterNumbers {
 
     /** An annulled letter keeps its number in both directions. */
-    private static final String USED =
-            """
+    private static final String USED = """
             SELECT id, initiative, direction, number FROM operation_letter
             UNION ALL SELECT record, initiative, NULL, title FROM annulment WHERE type = 'letter'
             """;

@@ -43,7 +43,12 @@ public class AdvisersDraft {
      * @param firm the id of a firm of the cluster, or null
      * @param person null if nobody with that name has an account
      */
-    public record Place(String designed, String holder, @Nullable UUID firm, @Nullable UUID person, FirmPost post) {}
+    public record Place(
+            String designed,
+            String holder,
+            @Nullable UUID firm,
+            @Nullable UUID person,
+            FirmPost post) {}
 
     /** @param firms the firms that can still be chosen, by id; {@code people} likewise */
     public record Draft(List<Place> places, Map<UUID, String> firms, Map<UUID, String> people) {}
@@ -141,9 +146,10 @@ public class AdvisersDraft {
                 .flatMap(it -> it.firmAmong(known).stream())
                 .collect(Collectors.toSet());
         Map<UUID, String> free = new LinkedHashMap<>();
-        firms.names(id).forEach(name -> known.named(name)
-                .filter(firm -> !held.contains(firm))
-                .ifPresent(firm -> free.putIfAbsent(firm, name)));
+        firms.names(id)
+                .forEach(name -> known.named(name)
+                        .filter(firm -> !held.contains(firm))
+                        .ifPresent(firm -> free.putIfAbsent(firm, name)));
         return free;
     }
 

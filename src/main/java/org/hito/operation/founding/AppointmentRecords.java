@@ -48,10 +48,7 @@ class AppointmentRecords implements RecordDeclaration {
                         List.of(),
                         List.of("person", "profile", "since", "until"),
                         Match.EACH,
-                        rows.of(
-                                "/initiatives/{id}",
-                                "initiative",
-                                """
+                        rows.of("/initiatives/{id}", "initiative", """
                         SELECT initiative, person, to_jsonb(profile)::text AS "profile:json", since, until FROM operation_appointment
                         """)),
                 founded(
@@ -95,14 +92,10 @@ class AppointmentRecords implements RecordDeclaration {
                         List.of(),
                         List.of("foundedAt"),
                         Match.COPY,
-                        rows.of(
-                                "/initiatives/{id}",
-                                "initiative",
-                                """
+                        rows.of("/initiatives/{id}", "initiative", """
                                 SELECT i.id AS initiative, NULL::text AS "foundedAt" FROM initiative i
                                 WHERE NOT EXISTS (SELECT 1 FROM operation_founding f WHERE f.initiative = i.id AND f.thing = '%s')
-                                """
-                                        .formatted(thing)),
+                                """.formatted(thing)),
                         (told, at) -> told.equals(SharedAuditEvents.INITIATIVE_STANDING_CORRECTED) ? UNTOLD : at)
                 .since("foundedAt");
     }

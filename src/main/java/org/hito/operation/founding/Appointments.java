@@ -23,11 +23,12 @@ class Appointments {
 
     /** Newest first. */
     List<Appointment> of(UUID initiative) {
-        return RequestCache.read(new Of(initiative), () -> jdbc.sql(
-                        "SELECT * FROM operation_appointment WHERE initiative = ? ORDER BY recorded_at DESC, id")
-                .param(initiative)
-                .query(ROW)
-                .list());
+        return RequestCache.read(
+                new Of(initiative),
+                () -> jdbc.sql("SELECT * FROM operation_appointment WHERE initiative = ? ORDER BY recorded_at DESC, id")
+                        .param(initiative)
+                        .query(ROW)
+                        .list());
     }
 
     private record Of(UUID initiative) {}
@@ -38,8 +39,7 @@ class Appointments {
     }
 
     void add(Appointment appointment) {
-        jdbc.sql(
-                        """
+        jdbc.sql("""
                         INSERT INTO operation_appointment (id, initiative, person, profile, since, until, recorded_at)
                         VALUES (:id, :initiative, :person, :profile, :since, :until, :at)
                         """)

@@ -31,7 +31,8 @@ import org.springframework.transaction.annotation.Transactional;
 public class FoundDesignedStructures {
 
     /** @param person null if the holder is not known yet */
-    public record NamedAdviser(UUID firm, @Nullable UUID person, @Nullable FirmPost post) {}
+    public record NamedAdviser(
+            UUID firm, @Nullable UUID person, @Nullable FirmPost post) {}
 
     private static final Locale SPANISH = Locale.forLanguageTag("es");
 

@@ -10,7 +10,12 @@ import org.jspecify.annotations.Nullable;
  *
  * @param doneAt null while its task is open
  */
-public record Founding(UUID id, UUID initiative, Founded thing, Instant openedAt, @Nullable Instant doneAt) {
+public record Founding(
+        UUID id,
+        UUID initiative,
+        Founded thing,
+        Instant openedAt,
+        @Nullable Instant doneAt) {
 
     public boolean open() {
         return doneAt == null;

@@ -37,11 +37,12 @@ public class Foundings {
     }
 
     List<Founding> of(UUID initiative) {
-        return RequestCache.read(new Of(initiative), () -> jdbc.sql(
-                        "SELECT * FROM operation_founding WHERE initiative = ? ORDER BY thing")
-                .param(initiative)
-                .query(ROW)
-                .list());
+        return RequestCache.read(
+                new Of(initiative),
+                () -> jdbc.sql("SELECT * FROM operation_founding WHERE initiative = ? ORDER BY thing")
+                        .param(initiative)
+                        .query(ROW)
+                        .list());
     }
 
     private record Of(UUID initiative) {}
@@ -52,8 +53,7 @@ public class Foundings {
 
     /** The open initiatives that have named advisers but whose advisory council is not full on that day. */
     List<UUID> withoutAllAdvisers(LocalDate day) {
-        return jdbc.sql(
-                        """
+        return jdbc.sql("""
                         SELECT f.initiative FROM operation_founding f JOIN initiative_view i ON i.id = f.initiative
                         WHERE f.thing = 'ADVISERS' AND f.done_at IS NOT NULL AND i.status <> 'CLOSED'
                           AND (i.advisory_body IS NULL OR i.advisory_body NOT IN (
@@ -69,8 +69,7 @@ public class Foundings {
 
     /** Returns false if the initiative already has it. Of two concurrent calls, only one succeeds. */
     boolean add(Founding founding) {
-        return jdbc.sql(
-                                """
+        return jdbc.sql("""
                                 INSERT INTO operation_founding (id, initiative, thing, opened_at, done_at)
                                 VALUES (:id, :initiative, :thing, :opened, :done) ON CONFLICT DO NOTHING
                                 """)

@@ -69,13 +69,11 @@ public class GoalLinks {
     /** The open initiatives that the user sees and that have a link to the goal. */
     public PageOf<UUID> initiatives(Goal goal, @Nullable String after, int limit) {
         Cursor cursor = Cursor.parse(after, 1);
-        List<UUID> ids = access.bind(jdbc.sql(
-                        """
+        List<UUID> ids = access.bind(jdbc.sql("""
                         SELECT DISTINCT l.initiative FROM operation_goal_link l JOIN initiative_view i ON i.id = l.initiative
                         WHERE l.goal = :goal AND l.active AND l.initiative > :after AND i.status <> 'CLOSED' AND %s
                         ORDER BY 1 LIMIT :rows
-                        """
-                                .formatted(InitiativeAccess.SEEN)))
+                        """.formatted(InitiativeAccess.SEEN)))
                 .param("goal", goal.id())
                 .param("after", cursor == null ? new UUID(0, 0) : cursor.id(0))
                 .param("rows", limit + 1)
@@ -96,8 +94,7 @@ public class GoalLinks {
 
     /** Adds or removes a link, and writes its audit entry. */
     void save(GoalSubject subject, Goal goal, boolean active) {
-        UUID id = jdbc.sql(
-                        """
+        UUID id = jdbc.sql("""
                         INSERT INTO operation_goal_link (id, initiative, goal, subject, active) VALUES (?, ?, ?, ?, ?)
                         ON CONFLICT (subject, goal) DO UPDATE SET active = excluded.active RETURNING id
                         """)
@@ -112,8 +109,9 @@ public class GoalLinks {
     @EventListener
     void inherit(ActionsContinued event) {
         Map<UUID, List<Goal>> earlier = ofEach(event.predecessors().values());
-        event.predecessors().forEach((action, predecessor) -> earlier.getOrDefault(predecessor, List.of()).stream()
-                .filter(goal -> !goal.retired())
-                .forEach(goal -> save(subjects.load(action), goal, true)));
+        event.predecessors()
+                .forEach((action, predecessor) -> earlier.getOrDefault(predecessor, List.of()).stream()
+                        .filter(goal -> !goal.retired())
+                        .forEach(goal -> save(subjects.load(action), goal, true)));
     }
 }

@@ -19,8 +19,7 @@ import org.springframework.stereotype.Component;
 @LocksInitiative("SELECT initiative FROM " + GoalSubjects.ALL + " it WHERE id = :id")
 public class GoalSubjects implements SubjectLoader<GoalSubject> {
 
-    static final String ALL =
-            """
+    static final String ALL = """
             (SELECT a.id, 'ACTION' AS kind, y.initiative, a.name AS title, y.status <> 'CLOSED' AND a.dropped_on IS NULL AS counts,
                     '/initiatives/' || y.initiative || '/years/' || y.year || '#action-' || a.id AS path
              FROM operation_action a JOIN operation_year y ON y.id = a.year

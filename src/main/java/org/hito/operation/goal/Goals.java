@@ -68,10 +68,14 @@ public class Goals implements SubjectLoader<Goal> {
 
     public Goal get(String id) {
         UUID key = Ids.of(id, NOT_FOUND);
-        return asOfReader.readExisting("operation_goal", "id", key, () -> all().stream()
-                .filter(it -> it.id().equals(key))
-                .findFirst()
-                .orElseThrow(() -> new NotFound(NOT_FOUND)));
+        return asOfReader.readExisting(
+                "operation_goal",
+                "id",
+                key,
+                () -> all().stream()
+                        .filter(it -> it.id().equals(key))
+                        .findFirst()
+                        .orElseThrow(() -> new NotFound(NOT_FOUND)));
     }
 
     /** The chair and the secretaries of the community's promoter council maintain the list. */

@@ -87,10 +87,7 @@ class CommunicationRecords implements RecordDeclaration {
                         List.of("id"),
                         List.of("audience", "told", "day", "reach", AUTHOR, "means", "documents", "recordedAt"),
                         Match.EACH,
-                        rows.of(
-                                "/initiatives/{id}/communications",
-                                "initiative",
-                                """
+                        rows.of("/initiatives/{id}/communications", "initiative", """
                                 SELECT id, initiative, audience, told, on_day AS day, reach, recorded_by AS actor, to_jsonb(means)::text AS "means:json",
                                   to_jsonb(material)::text AS "documents:json", recorded_at AS "recordedAt"
                                 FROM operation_communication

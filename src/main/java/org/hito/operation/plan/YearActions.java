@@ -85,15 +85,12 @@ public class YearActions {
 
     /** Closes the gaps, after a progress report. The caller has locked the year. */
     public void renumber(UUID year) {
-        jdbc.sql(
-                        """
+        jdbc.sql("""
         UPDATE operation_action a SET position = next.position
         FROM (SELECT id, CASE WHEN dropped_on IS NULL THEN row_number() OVER (ORDER BY dropped_on IS NOT NULL, position) - 1 ELSE -1 END AS position
               FROM operation_action WHERE year = ?) next
         WHERE a.id = next.id AND a.position <> next.position
-        """)
-                .param(year)
-                .update();
+        """).param(year).update();
     }
 
     public void reassign(UUID action, String owner) {
@@ -118,8 +115,7 @@ public class YearActions {
 
     /** Adds an action at a free position. The caller has locked the year. */
     public void add(UUID year, int position, YearAction action) {
-        jdbc.sql(
-                        """
+        jdbc.sql("""
                         INSERT INTO operation_action (id, year, position, axis, name, deliverable, owner, starts_on, ends_on, waits, waits_for,
                           money, indicator, baseline, progress, status, note)
                         VALUES (:id, :year, :position, :axis, :name, :deliverable, :owner, :start, :end, :waits, :waitsFor,

@@ -71,10 +71,7 @@ class RepresentationRecords implements RecordDeclaration {
                         List.of("representation"),
                         fields,
                         Match.LAST,
-                        rows.of(
-                                "/representations/{id}",
-                                "representation",
-                                """
+                        rows.of("/representations/{id}", "representation", """
                                 SELECT initiative, id AS representation, topic, forum, outcome, person AS actor
                                 FROM operation_representation r
                                 WHERE version = (SELECT max(version) FROM operation_representation WHERE id = r.id)

@@ -30,15 +30,11 @@ class Representations {
 
     /** The latest version of each, newest first. */
     List<Representation> of(UUID initiative) {
-        return jdbc.sql(
-                        """
+        return jdbc.sql("""
                         SELECT * FROM (SELECT DISTINCT ON (id) *, min(at) OVER (PARTITION BY id) AS began FROM operation_representation
                           WHERE initiative = ? ORDER BY id, version DESC) AS last
                         ORDER BY began DESC, id
-                        """)
-                .param(initiative)
-                .query(ROW)
-                .list();
+                        """).param(initiative).query(ROW).list();
     }
 
     /** Every version, the last one first. */
@@ -57,8 +53,7 @@ class Representations {
     /** If two users change the same version, the second gets a conflict error. */
     void add(Representation it) {
         try {
-            jdbc.sql(
-                            """
+            jdbc.sql("""
                             INSERT INTO operation_representation (id, version, initiative, topic, forum, mandate, general_interest,
                               position, meetings, outcome, result, evidence, person, at)
                             VALUES (:id, :version, :initiative, :topic, :forum, :mandate, :interest, :position, :meetings::jsonb,

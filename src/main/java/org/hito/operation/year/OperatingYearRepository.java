@@ -45,20 +45,24 @@ public class OperatingYearRepository {
     }
 
     public List<OperatingYear> all(Collection<UUID> ids) {
-        return RequestCache.read(new These(Set.copyOf(ids)), () -> jdbc.sql(SELECT + "WHERE id = ANY (?)")
-                .param(ids.toArray(UUID[]::new))
-                .query(ROW)
-                .list());
+        return RequestCache.read(
+                new These(Set.copyOf(ids)),
+                () -> jdbc.sql(SELECT + "WHERE id = ANY (?)")
+                        .param(ids.toArray(UUID[]::new))
+                        .query(ROW)
+                        .list());
     }
 
     private record These(Set<UUID> years) {}
 
     /** Newest first. */
     public List<OperatingYear> of(UUID initiative) {
-        return RequestCache.read(new Of(initiative), () -> jdbc.sql(SELECT + "WHERE initiative = ? ORDER BY year DESC")
-                .param(initiative)
-                .query(ROW)
-                .list());
+        return RequestCache.read(
+                new Of(initiative),
+                () -> jdbc.sql(SELECT + "WHERE initiative = ? ORDER BY year DESC")
+                        .param(initiative)
+                        .query(ROW)
+                        .list());
     }
 
     private record Of(UUID initiative) {}
@@ -107,8 +111,7 @@ public class OperatingYearRepository {
 
     /** Returns false if the initiative already has this year. Of two concurrent calls, only one succeeds. */
     boolean add(OperatingYear operatingYear) {
-        return jdbc.sql(
-                                """
+        return jdbc.sql("""
                                 INSERT INTO operation_year (id, initiative, year, status, first_quarter, begun_at)
                                 VALUES (:id, :initiative, :year, :status, :quarter, :at) ON CONFLICT DO NOTHING
                                 """)
@@ -133,8 +136,7 @@ public class OperatingYearRepository {
     @Transactional(propagation = Propagation.MANDATORY)
     public OperatingYear change(UUID id, UnaryOperator<OperatingYear> change) {
         OperatingYear operatingYear = change.apply(lock(id));
-        jdbc.sql(
-                        """
+        jdbc.sql("""
                         UPDATE operation_year SET status = :status, periods = :periods, reported = :reported, rests = :rests, goal = :goal,
                             first_quarter = :quarter,
                           outcome = :outcome, remarks = :remarks, approved_at = :approved, closed_at = :closed WHERE id = :id

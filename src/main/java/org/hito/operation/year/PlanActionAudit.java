@@ -62,9 +62,10 @@ public class PlanActionAudit {
             new Field("actionStart", "starts_on", it -> it.start().toString()),
             new Field("actionEnd", "ends_on", it -> it.end().toString()),
             new Field("actionWaits", "waits", YearAction::waits),
-            new Field("actionWaitsFor", "array_to_string(waits_for, ', ')", it -> it.waitsFor().stream()
-                    .map(UUID::toString)
-                    .collect(Collectors.joining(", "))),
+            new Field(
+                    "actionWaitsFor",
+                    "array_to_string(waits_for, ', ')",
+                    it -> it.waitsFor().stream().map(UUID::toString).collect(Collectors.joining(", "))),
             new Field(COST, "money", YearAction::money),
             new Field("actionIndicator", "indicator", YearAction::indicator),
             new Field("actionBaseline", "baseline", YearAction::baseline),
@@ -75,14 +76,11 @@ public class PlanActionAudit {
     private static final String YEAR = "actionYear";
     private static final List<String> COMPARED =
             Stream.concat(Stream.of(YEAR), FIELDS.stream().map(Field::name)).toList();
-    private static final String QUERY =
-            """
+    private static final String QUERY = """
             SELECT y.initiative, a.id AS "planAction", y.number AS "actionYear", a.dropped_on AS "actionDroppedOn", %s
             FROM operation_action a JOIN (SELECT id, initiative, year AS number FROM operation_year) y ON y.id = a.year
-            """
-                    .formatted(FIELDS.stream()
-                            .map(it -> it.column() + " AS \"" + it.name() + "\"")
-                            .collect(Collectors.joining(", ")));
+            """.formatted(
+            FIELDS.stream().map(it -> it.column() + " AS \"" + it.name() + "\"").collect(Collectors.joining(", ")));
 
     private final AuditedRows rows;
     private final RecordedBaselines baselines;

@@ -21,8 +21,7 @@ class ActivityTable {
 
     /** @param all at most one for each organisation */
     void set(List<OrganisationActivity> all) {
-        jdbc.sql(
-                        """
+        jdbc.sql("""
                         INSERT INTO organisation_activity (id, revision, main_code, other_codes)
                         SELECT * FROM unnest(?::uuid[], ?::text[], ?::text[], ?::text[])
                         ON CONFLICT (id) DO UPDATE

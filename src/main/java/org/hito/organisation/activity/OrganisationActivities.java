@@ -39,8 +39,7 @@ public class OrganisationActivities implements RecordDeclaration {
             .logged("name", OrganisationActivity::name);
 
     /** An organisation without codes of its own has those of one that was merged into it. */
-    private static final String WITH_CODES =
-            """
+    private static final String WITH_CODES = """
             organisation it CROSS JOIN LATERAL (
               SELECT a.* FROM organisation_activity a JOIN organisation o ON o.id = a.id
               WHERE o.id = it.id OR o.merged_into = it.id ORDER BY o.id <> it.id, o.id LIMIT 1) codes
@@ -71,8 +70,7 @@ public class OrganisationActivities implements RecordDeclaration {
                 .forEach(it ->
                         found.put(it.id(), new OrganisationActivity(it.id(), it.name(), CiiuRevision.FOURTH, "", "")));
         // Each row is found by its key, also while the statistics do not yet know the rows of a running import.
-        jdbc.sql(
-                        """
+        jdbc.sql("""
                         SELECT o.organisation, o.name, codes.* FROM (
                           SELECT id AS organisation, name, id FROM organisation WHERE id = ANY (:ids)
                           UNION ALL SELECT it.id, it.name, merged.id FROM organisation merged

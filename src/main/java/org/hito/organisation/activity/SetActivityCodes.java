@@ -36,7 +36,10 @@ import tools.jackson.databind.node.JsonNodeFactory;
 @CommandForm(title = "activity-codes.edit")
 public class SetActivityCodes implements FormCommand<Organisation, OrganisationActivity>, Edit<Organisation> {
 
-    record SetActivityCodesForm(CiiuRevision revision, @Nullable String mainCode, @Nullable String otherCodes) {}
+    record SetActivityCodesForm(
+            CiiuRevision revision,
+            @Nullable String mainCode,
+            @Nullable String otherCodes) {}
 
     private final OrganisationActivities activities;
     private final Organisations organisations;
@@ -79,8 +82,9 @@ public class SetActivityCodes implements FormCommand<Organisation, OrganisationA
 
     @Override
     public OrganisationActivity execute(Organisation organisation, FormInput input) {
-        SetActivityCodesForm form =
-                input.validate(SetActivityCodesForm.class, answers -> Stream.of("mainCode", "otherCodes")
+        SetActivityCodesForm form = input.validate(
+                SetActivityCodesForm.class,
+                answers -> Stream.of("mainCode", "otherCodes")
                         .flatMap(it -> error(answers, it))
                         .toList());
         OrganisationActivity set = new OrganisationActivity(

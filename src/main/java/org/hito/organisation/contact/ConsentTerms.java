@@ -14,7 +14,10 @@ import org.springframework.context.support.DefaultMessageSourceResolvable;
  * the team of an initiative that the organisation has not joined.
  */
 record ConsentTerms(
-        int version, @Nullable DataController controller, @Nullable UUID initiative, @Nullable String teamName) {
+        int version,
+        @Nullable DataController controller,
+        @Nullable UUID initiative,
+        @Nullable String teamName) {
 
     /** @param outside the recording initiative, or null if the organisation takes part in it */
     static ConsentTerms current(CommunityProfile community, @Nullable Initiative outside) {

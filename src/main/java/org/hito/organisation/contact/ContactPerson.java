@@ -8,7 +8,11 @@ import org.hito.platform.PhoneNumbers;
 import org.jspecify.annotations.Nullable;
 
 /** A contact's name, position, mail address and phone number. The address is empty if there is only a number. */
-public record ContactPerson(String name, @Nullable String position, String mail, @Nullable String phone) {
+public record ContactPerson(
+        String name,
+        @Nullable String position,
+        String mail,
+        @Nullable String phone) {
 
     public List<PhoneNumbers.PhoneNumber> phoneNumbers() {
         return PhoneNumbers.all(phone);

@@ -55,14 +55,12 @@ class ContactRecords implements RecordDeclaration {
                                         "it",
                                         "v",
                                         "(other.recorded_at, other.id) < (it.recorded_at, it.id) AND other_value.data = v.data"))
-                .visibleIf(scope ->
-                        """
+                .visibleIf(scope -> """
                         CASE WHEN %s THEN EXISTS (SELECT 1 FROM actor a WHERE a.organisation = it.organisation AND %s OFFSET 0)
                         ELSE %s END
-                        """
-                                .formatted(
-                                        ContactSql.unrestricted("it"),
-                                        scope.worksIn("a.initiative"),
-                                        scope.worksIn("it.recorded_for")));
+                        """.formatted(
+                                ContactSql.unrestricted("it"),
+                                scope.worksIn("a.initiative"),
+                                scope.worksIn("it.recorded_for")));
     }
 }

@@ -13,8 +13,7 @@ final class ContactSql {
                 (CASE WHEN %1$s.recorded_for IS NOT NULL AND NOT EXISTS (SELECT 1 FROM actor joined
                   WHERE joined.organisation = %1$s.organisation AND joined.initiative = %1$s.recorded_for OFFSET 0)
                   THEN %1$s.recorded_for END)
-                """
-                .formatted(contact);
+                """.formatted(contact);
     }
 
     static String unrestricted(String contact) {
@@ -33,8 +32,7 @@ final class ContactSql {
         return """
                 md5(concat_ws('/', %1$s.organisation, %3$s, searchable_text(%2$s.data::jsonb ->> 'name'),
                   coalesce(nullif(lower(%2$s.data::jsonb ->> 'mail'), ''), right(%4$s, %5$s), %1$s.id::text)))
-                """
-                .formatted(contact, value, restrictedTo(contact), phoneDigits(value), PhoneNumbers.NATIONAL_DIGITS);
+                """.formatted(contact, value, restrictedTo(contact), phoneDigits(value), PhoneNumbers.NATIONAL_DIGITS);
     }
 
     /** Whether the person has a valid consent, called {@code other}, that meets the condition. */
@@ -42,7 +40,6 @@ final class ContactSql {
         return """
                 EXISTS (SELECT 1 FROM actor_contact other JOIN actor_contact_value other_value ON other_value.contact = other.id
                   WHERE other.organisation = %s.organisation AND other.withdrawn_at IS NULL AND %s AND %s = %s OFFSET 0)
-                """
-                .formatted(contact, condition, personKey("other", "other_value"), personKey(contact, value));
+                """.formatted(contact, condition, personKey("other", "other_value"), personKey(contact, value));
     }
 }

@@ -24,12 +24,10 @@ class ContactTable {
 
     private static final Rows<Contact> ROW = Rows.of(Contact.class);
 
-    private static final String SELECT =
-            """
+    private static final String SELECT = """
             SELECT c.*, CASE WHEN c.withdrawn_at IS NULL THEN v.data END AS person, %s AS restricted_to, %s AS person_key
             FROM actor_contact c LEFT JOIN actor_contact_value v ON v.contact = c.id
-            """
-                    .formatted(ContactSql.restrictedTo("c"), ContactSql.personKey("c", "v"));
+            """.formatted(ContactSql.restrictedTo("c"), ContactSql.personKey("c", "v"));
 
     private final JdbcClient jdbc;
     private final JsonMapper json;
@@ -43,8 +41,7 @@ class ContactTable {
             UUID organisation, ContactPerson person, GivenConsent consent, ConsentTerms terms, UUID by, Instant at) {
         UUID id = UUID.randomUUID();
         SealedValues values = person.seal();
-        jdbc.sql(
-                        """
+        jdbc.sql("""
                         INSERT INTO actor_contact (id, organisation, purpose, obtained, consented_on, recorded_by, recorded_at, commitment,
                           text_version, controller, recorded_for, team_name)
                         VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)
@@ -87,15 +84,13 @@ class ContactTable {
 
     /** The names of the consenting contacts of organisations that participate in these initiatives. */
     List<PersonSuggestions.SuggestedPerson> namedIn(Collection<UUID> initiatives) {
-        return jdbc.sql(
-                        """
+        return jdbc.sql("""
                         SELECT DISTINCT v.data::jsonb ->> 'name' AS name, o.name AS organisation
                         FROM actor_contact c JOIN actor_contact_value v ON v.contact = c.id JOIN organisation o ON o.id = c.organisation
                         WHERE c.withdrawn_at IS NULL AND %s
                           AND EXISTS (SELECT 1 FROM actor a WHERE a.organisation = c.organisation AND a.initiative = ANY (?))
                         ORDER BY name, organisation
-                        """
-                                .formatted(ContactSql.unrestricted("c")))
+                        """.formatted(ContactSql.unrestricted("c")))
                 .param(initiatives.toArray(UUID[]::new))
                 .query(PersonSuggestions.SuggestedPerson.class)
                 .list();
@@ -103,14 +98,12 @@ class ContactTable {
 
     /** The mail addresses of the contacts of an initiative's participants. */
     List<ContactsWithAccount.ContactAddress> addressesIn(UUID initiative) {
-        return jdbc.sql(
-                        """
+        return jdbc.sql("""
                         SELECT DISTINCT c.organisation, lower(v.data::jsonb ->> 'mail') AS mail
                         FROM actor_contact c JOIN actor_contact_value v ON v.contact = c.id
                           JOIN actor a ON a.organisation = c.organisation
                         WHERE c.withdrawn_at IS NULL AND a.initiative = ? AND v.data::jsonb ->> 'mail' <> '' AND %s
-                        """
-                                .formatted(ContactSql.unrestricted("c")))
+                        """.formatted(ContactSql.unrestricted("c")))
                 .param(initiative)
                 .query(ContactsWithAccount.ContactAddress.class)
                 .list();

@@ -65,8 +65,7 @@ class ContactsToErase implements ErasablePeople {
 
     @Override
     public List<PersonMatch> search(String pattern, int most) {
-        return jdbc.sql(
-                        """
+        return jdbc.sql("""
                         SELECT c.id, v.data::jsonb ->> 'name' AS called, o.name AS firm FROM actor_contact c
                           JOIN actor_contact_value v ON v.contact = c.id JOIN organisation o ON o.id = c.organisation
                         WHERE c.erased_at IS NULL AND (v.data::jsonb ->> 'name' ILIKE :words OR v.data::jsonb ->> 'mail' ILIKE :words)
@@ -85,13 +84,11 @@ class ContactsToErase implements ErasablePeople {
     @Override
     public List<DueForErasure> due(Instant now) {
         int years = Objects.requireNonNull(RetentionPeriod.CONTACTS.years());
-        return jdbc.sql(
-                        """
+        return jdbc.sql("""
                         SELECT c.id, o.name, c.withdrawn_at FROM actor_contact c JOIN organisation o ON o.id = c.organisation
                         LEFT JOIN actor_contact_value v ON v.contact = c.id
                         WHERE c.erased_at IS NULL AND c.withdrawn_at < ? AND NOT %s ORDER BY c.withdrawn_at, c.id
-                        """
-                                .formatted(ContactSql.hasConsent("c", "v", "true")))
+                        """.formatted(ContactSql.hasConsent("c", "v", "true")))
                 .param(Timestamp.from(
                         now.atOffset(ZoneOffset.UTC).minusYears(years).toInstant()))
                 .query((row, n) -> new DueForErasure(

@@ -99,13 +99,11 @@ public class ImportedContacts implements ImportReversal {
      * @param purpose null while it is not known
      */
     public List<Candidate> unrecorded(List<Candidate> candidates, @Nullable ContactPurpose purpose) {
-        List<Recorded> recorded = jdbc.sql(
-                        """
+        List<Recorded> recorded = jdbc.sql("""
                         SELECT c.organisation, v.data AS person, c.withdrawn_at IS NOT NULL AS withdrawn
                         FROM actor_contact c JOIN actor_contact_value v ON v.contact = c.id
                         WHERE c.organisation = ANY (?) AND (c.withdrawn_at IS NOT NULL OR (c.purpose = ? AND %s))
-                        """
-                                .formatted(ContactSql.unrestricted("c")))
+                        """.formatted(ContactSql.unrestricted("c")))
                 .param(candidates.stream().map(Candidate::organisation).toArray(UUID[]::new))
                 .param(Objects.toString(purpose, ""))
                 .query(Rows.of(Recorded.class))
@@ -147,8 +145,7 @@ public class ImportedContacts implements ImportReversal {
     @Override
     public Map<UUID, KeptReason> reverse(List<ImportItem> items, String grounds) {
         Map<UUID, KeptReason> kept = new HashMap<>();
-        jdbc.sql(
-                        """
+        jdbc.sql("""
                         SELECT id, withdrawn_at IS NOT NULL AS withdrawn FROM actor_contact
                         WHERE id = ANY (?) AND erased_at IS NULL AND (withdrawn_at IS NOT NULL OR account IS NOT NULL)
                         """)

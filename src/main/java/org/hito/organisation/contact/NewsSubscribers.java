@@ -22,7 +22,11 @@ import org.springframework.transaction.annotation.Transactional;
 public class NewsSubscribers {
 
     public record Subscriber(
-            String mail, String name, String organisation, @Nullable String position, LocalDate consentedOn) {}
+            String mail,
+            String name,
+            String organisation,
+            @Nullable String position,
+            LocalDate consentedOn) {}
 
     private final JdbcClient jdbc;
     private final InitiativeAccess access;
@@ -45,8 +49,7 @@ public class NewsSubscribers {
     @Transactional
     public List<Subscriber> export(UUID initiative) {
         permission(access.visible(initiative)).require();
-        List<Subscriber> subscribers = jdbc.sql(
-                        """
+        List<Subscriber> subscribers = jdbc.sql("""
                         WITH news AS (
                           SELECT c.*, v.data::jsonb AS person, lower(v.data::jsonb ->> 'mail') AS mail
                           FROM actor_contact c JOIN actor_contact_value v ON v.contact = c.id WHERE c.purpose = 'NEWS')
@@ -56,8 +59,7 @@ public class NewsSubscribers {
                         WHERE a.initiative = ? AND n.withdrawn_at IS NULL AND n.mail <> '' AND %s
                         AND NOT EXISTS (SELECT 1 FROM news w WHERE w.mail = n.mail AND w.withdrawn_at >= n.recorded_at)
                         ORDER BY n.mail, n.recorded_at DESC
-                        """
-                                .formatted(ContactSql.unrestricted("n")))
+                        """.formatted(ContactSql.unrestricted("n")))
                 .param(initiative)
                 .query(Rows.of(Subscriber.class))
                 .list();

@@ -44,7 +44,8 @@ public class RecordContact
         implements FormCommand<RecordContact.Request, Contact>, SubjectLoader<RecordContact.Request> {
 
     /** @param outside the initiative that records the contact, if the organisation does not take part in it */
-    public record Request(Organisation organisation, @Nullable Initiative outside) {}
+    public record Request(
+            Organisation organisation, @Nullable Initiative outside) {}
 
     private final Contacts contacts;
     private final CommunityCalendar calendar;

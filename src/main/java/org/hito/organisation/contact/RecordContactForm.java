@@ -47,9 +47,12 @@ record RecordContactForm(
         }
         List<FieldError> missing =
                 isEmpty(sent.path(MAIL)) && isEmpty(sent.path(PHONE)) ? List.of(MAIL_OR_PHONE) : List.of();
-        return input.validate(form, sent, RecordContactForm.class, answers -> Stream.concat(
-                        missing.stream(), rules.apply(answers).stream())
-                .toList());
+        return input.validate(
+                form,
+                sent,
+                RecordContactForm.class,
+                answers -> Stream.concat(missing.stream(), rules.apply(answers).stream())
+                        .toList());
     }
 
     private static boolean isEmpty(JsonNode answer) {

@@ -38,8 +38,7 @@ public class TeamContacts {
         }
     }
 
-    private static final String SELECT =
-            """
+    private static final String SELECT = """
             SELECT DISTINCT ON (person_key) id, organisation, firm, person ->> 'name' AS name, person ->> 'position' AS position,
               nullif(person ->> 'mail', '') AS mail, person ->> 'phone' AS phone,
               string_agg(purpose, ',') OVER (PARTITION BY person_key) AS purpose_names
@@ -54,8 +53,7 @@ public class TeamContacts {
             """;
 
     /** A list for news is a mailing list, so it has the limits of {@link NewsSubscribers}. */
-    private static final String SUBSCRIBED = ContactSql.unrestricted("c")
-            + """
+    private static final String SUBSCRIBED = ContactSql.unrestricted("c") + """
              AND NOT EXISTS (SELECT 1 FROM actor_contact w JOIN actor_contact_value wv ON wv.contact = w.id
               WHERE w.purpose = 'NEWS' AND w.withdrawn_at >= c.recorded_at
                 AND lower(wv.data::jsonb ->> 'mail') = lower(v.data::jsonb ->> 'mail'))

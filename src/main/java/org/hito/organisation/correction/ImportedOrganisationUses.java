@@ -52,17 +52,12 @@ class ImportedOrganisationUses implements ParticipantUses {
     @Override
     public Set<UUID> used(List<ImportedParticipant> participants, Set<UUID> removed) {
         Stream<String> conditions = Stream.concat(
-                columns(OrganisationRows.TABLES)
-                        .map(it ->
-                                """
+                columns(OrganisationRows.TABLES).map(it ->
+                        """
                                 EXISTS (SELECT 1 FROM %s it WHERE it.%s = a.organisation AND %s AND coalesce(
                                   to_jsonb(it) ->> 'initiative' = a.initiative::text,
                                   (to_jsonb(it) ->> 'row_since')::timestamptz >= a.row_since, removed))
-                                """
-                                        .formatted(
-                                                it.table(),
-                                                it.column(),
-                                                it.table().equals("contribution") ? "removed" : "true")),
+                                """.formatted(it.table(), it.column(), it.table().equals("contribution") ? "removed" : "true")),
                 Stream.of(
                         "removed AND EXISTS (SELECT 1 FROM actor_commitment WHERE actor = a.id)",
                         "removed AND EXISTS (SELECT 1 FROM actor_contact it WHERE organisation = a.organisation"

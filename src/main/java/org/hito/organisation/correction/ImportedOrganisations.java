@@ -33,8 +33,7 @@ public class ImportedOrganisations implements ImportReversal {
     record Change(Organisation before, Organisation after) {}
 
     /** The first change that was logged holds the data as it was imported. */
-    private static final String EDITED =
-            """
+    private static final String EDITED = """
             SELECT o.id FROM organisation o JOIN (
               SELECT DISTINCT ON (1) data ->> 'organisation' AS id, data -> 'facts' -> 'before' AS facts FROM (
                 SELECT e.seq, audit_readable(v.data)::jsonb AS data FROM audit_entry e JOIN audit_value v USING (stream, seq)
@@ -45,8 +44,7 @@ public class ImportedOrganisations implements ImportReversal {
               'municipality', municipality)
             """;
 
-    private static final String MERGED_OR_CLASSIFIED =
-            """
+    private static final String MERGED_OR_CLASSIFIED = """
             SELECT id FROM organisation WHERE id = ANY (:ids) AND merged_into IS NOT NULL
             UNION SELECT merged_into FROM organisation WHERE merged_into = ANY (:ids)
             UNION SELECT id FROM organisation_activity WHERE id = ANY (:ids) AND main_code || other_codes <> ''

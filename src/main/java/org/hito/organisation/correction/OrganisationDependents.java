@@ -27,8 +27,7 @@ class OrganisationDependents {
     record Use(String type, @Nullable UUID id, @Nullable UUID initiative) {}
 
     private static final int ROWS_PER_COLUMN = 5;
-    private static final String USES =
-            """
+    private static final String USES = """
             (SELECT '%s' AS type, (to_jsonb(it) ->> 'id')::uuid AS id, (to_jsonb(it) ->> 'initiative')::uuid AS initiative
              FROM %s it WHERE it.%s = ANY (:ids) AND ((to_jsonb(it) ->> 'id')::uuid = ANY (:ignored)) IS NOT TRUE LIMIT %d)
             """;
@@ -98,20 +97,14 @@ class OrganisationDependents {
     }
 
     private String[] terms(UUID[] ids) {
-        return jdbc.sql(
-                        """
+        return jdbc.sql("""
                         SELECT unnest(former_names || name::text || id::text) FROM organisation WHERE id = ANY (:ids)
                         UNION ALL SELECT name FROM actor WHERE organisation = ANY (:ids)
-                        """)
-                .param("ids", ids)
-                .query(String.class)
-                .list()
-                .toArray(String[]::new);
+                        """).param("ids", ids).query(String.class).list().toArray(String[]::new);
     }
 
     private List<Dependent> commitments(UUID[] ids, UUID[] initiatives) {
-        return jdbc.sql(
-                        """
+        return jdbc.sql("""
                         SELECT c.id, c.initiative, c.description FROM actor_commitment c JOIN actor a ON a.id = c.actor
                         WHERE a.organisation = ANY (?) AND c.initiative = ANY (?) AND NOT c.dropped ORDER BY c.position
                         """)

@@ -50,14 +50,10 @@ class OrganisationRows {
 
     /** The initiatives in which it is a participant or was proposed. */
     List<UUID> initiatives(UUID id) {
-        return jdbc.sql(
-                        """
+        return jdbc.sql("""
                         SELECT initiative FROM actor WHERE organisation = :id
                         UNION SELECT initiative FROM enrolment WHERE organisation = :id ORDER BY 1
-                        """)
-                .param("id", id)
-                .query(UUID.class)
-                .list();
+                        """).param("id", id).query(UUID.class).list();
     }
 
     /** The organisation must have left its initiatives. */

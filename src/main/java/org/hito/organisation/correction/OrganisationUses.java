@@ -11,8 +11,7 @@ import org.hito.annulment.DependentRecords.Dependent;
 public interface OrganisationUses {
 
     /** An SQL condition that the JSON text in the column {@code content} has one of the {@code :terms} as a value. */
-    String IN_CONTENT =
-            """
+    String IN_CONTENT = """
             EXISTS (SELECT 1 FROM unnest(CAST(:terms AS text[])) term
               WHERE strpos(lower(content), lower(to_json(term)::text)) > 0)
             """;

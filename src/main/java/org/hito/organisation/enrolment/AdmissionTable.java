@@ -31,8 +31,7 @@ class AdmissionTable {
 
     Map<UUID, OtherInitiatives> otherInitiatives(UUID initiative, Collection<UUID> organisations) {
         return jdbc
-                .sql(
-                        """
+                .sql("""
                         SELECT o.id AS organisation,
                           (SELECT count(DISTINCT initiative) FROM enrolment WHERE organisation = o.id AND initiative <> :initiative
                             AND status IN ('REQUESTED', 'ENROLLED', 'TO_DECIDE')) AS initiatives,
@@ -82,9 +81,7 @@ class AdmissionTable {
 
     /** The firm's proposals that the rules rejected and nobody has repeated, in open initiatives. */
     List<Enrolment> rejectedProposals(UUID organisation) {
-        return jdbc.sql(
-                        EnrolmentTable.SELECT
-                                + """
+        return jdbc.sql(EnrolmentTable.SELECT + """
                                  JOIN initiative_view i ON i.id = e.initiative WHERE e.organisation = ? AND e.proposed
                                   AND e.status IN ('INCOMPLETE', 'NOT_ELIGIBLE') AND i.status <> 'CLOSED'
                                   AND NOT EXISTS (SELECT 1 FROM enrolment n WHERE n.initiative = e.initiative
@@ -140,8 +137,7 @@ class AdmissionTable {
 
     /** The municipalities of the firms that have a verdict in an open initiative. */
     List<Located> municipalities() {
-        return jdbc.sql(
-                        """
+        return jdbc.sql("""
                         SELECT DISTINCT e.initiative, o.municipality, ? = ANY (e.reasons) AS excluded
                         FROM enrolment e JOIN organisation o ON o.id = e.organisation JOIN initiative_view i ON i.id = e.initiative
                         WHERE e.status IN ('ENROLLED', 'TO_DECIDE', 'INCOMPLETE', 'NOT_ELIGIBLE') AND i.status <> 'CLOSED'

@@ -114,8 +114,7 @@ class BulkEnrolmentReversal implements ImportReversal {
             drop.end(last, currentUser.person(), grounds);
         }
         // A departure that was recorded before the import is preserved.
-        jdbc.sql(
-                        """
+        jdbc.sql("""
                         DELETE FROM enrolment
                         WHERE initiative = ? AND organisation = ? AND NOT proposed AND (decided_by IS NULL OR id = ?)
                         """)
@@ -145,8 +144,7 @@ class BulkEnrolmentReversal implements ImportReversal {
                 .param(ids.toArray(UUID[]::new))
                 .query((row, n) -> row.getObject(1, UUID.class))
                 .list());
-        return jdbc.sql(
-                        """
+        return jdbc.sql("""
                         SELECT id, initiative, organisation, name, chain_link,
                           greatest(row_since, 'epoch') AS since
                         FROM actor WHERE id = ANY (?) ORDER BY id

@@ -29,10 +29,12 @@ record EligibilityBackfill(
     @Override
     public List<Work> find() {
         return table.unchecked().stream()
-                .map(it -> new Work(new JobItem(it.id(), it.initiative()), () -> enrolments
-                        .find(it.id())
-                        .filter(now -> now.status() == EnrolmentStatus.TO_DECIDE && now.decisionTable() == null)
-                        .ifPresent(this::check)))
+                .map(it -> new Work(
+                        new JobItem(it.id(), it.initiative()),
+                        () -> enrolments
+                                .find(it.id())
+                                .filter(now -> now.status() == EnrolmentStatus.TO_DECIDE && now.decisionTable() == null)
+                                .ifPresent(this::check)))
                 .toList();
     }
 

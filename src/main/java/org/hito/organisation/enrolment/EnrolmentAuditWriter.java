@@ -38,13 +38,12 @@ class EnrolmentAuditWriter {
 
     /** Logs the verdict on a firm that a form named. */
     void judged(Enrolment it, Evaluation evaluation) {
-        String event =
-                switch (it.status()) {
-                    case ENROLLED -> OrganisationAuditEvents.FIRM_ADMITTED;
-                    case INCOMPLETE -> OrganisationAuditEvents.FIRM_INCOMPLETE;
-                    case TO_DECIDE -> OrganisationAuditEvents.FIRM_TO_DECIDE;
-                    default -> OrganisationAuditEvents.FIRM_NOT_ELIGIBLE;
-                };
+        String event = switch (it.status()) {
+            case ENROLLED -> OrganisationAuditEvents.FIRM_ADMITTED;
+            case INCOMPLETE -> OrganisationAuditEvents.FIRM_INCOMPLETE;
+            case TO_DECIDE -> OrganisationAuditEvents.FIRM_TO_DECIDE;
+            default -> OrganisationAuditEvents.FIRM_NOT_ELIGIBLE;
+        };
         checked(it, evaluation, it.reasons(), event);
     }
 
@@ -67,14 +66,12 @@ class EnrolmentAuditWriter {
     }
 
     void ended(Enrolment it, EnrolmentStatus how, @Nullable UUID by, Instant at, @Nullable String grounds) {
-        String event =
-                switch (how) {
-                    case ENROLLED -> OrganisationAuditEvents.FIRM_ENROLLED;
-                    case LEFT ->
-                        grounds == null ? OrganisationAuditEvents.FIRM_LEFT_CLOSED : OrganisationAuditEvents.FIRM_LEFT;
-                    case DECLINED -> OrganisationAuditEvents.ENROLMENT_DECLINED;
-                    default -> OrganisationAuditEvents.ENROLMENT_DROPPED;
-                };
+        String event = switch (how) {
+            case ENROLLED -> OrganisationAuditEvents.FIRM_ENROLLED;
+            case LEFT -> grounds == null ? OrganisationAuditEvents.FIRM_LEFT_CLOSED : OrganisationAuditEvents.FIRM_LEFT;
+            case DECLINED -> OrganisationAuditEvents.ENROLMENT_DECLINED;
+            default -> OrganisationAuditEvents.ENROLMENT_DROPPED;
+        };
         auditLog.record(decided(it, event, by, at).with("grounds", grounds));
     }
 

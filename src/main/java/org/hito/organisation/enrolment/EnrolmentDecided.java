@@ -10,4 +10,9 @@ import org.jspecify.annotations.Nullable;
  * @param grounds why it was declined; null if it was admitted
  */
 public record EnrolmentDecided(
-        UUID enrolment, UUID initiative, String firm, UUID requestedBy, boolean enrolled, @Nullable String grounds) {}
+        UUID enrolment,
+        UUID initiative,
+        String firm,
+        UUID requestedBy,
+        boolean enrolled,
+        @Nullable String grounds) {}

@@ -49,23 +49,20 @@ final class EnrolmentFirmAuditReader implements Reading {
 
     private Set<String> leftOut(String stream) {
         Set<String> gone = new HashSet<>();
-        jdbc.sql(
-                        """
+        jdbc.sql("""
                         SELECT audit_readable(w.data) ->> 'enrolment' AS enrolment, audit_readable(w.data) ->> 'organisation' AS firm,
                           audit_readable(v.data) ->> 'organisation' AS gone
                         FROM audit_entry l JOIN audit_value v USING (stream, seq)
                           JOIN audit_entry e ON e.stream = l.stream AND e.seq < l.seq AND (e.event LIKE 'actor.firm-%' OR e.event LIKE 'actor.enrolment-%')
                           JOIN audit_value w ON w.stream = e.stream AND w.seq = e.seq
                         WHERE l.stream = ? AND l.event = 'actor.left-out'
-                        """)
-                .param(stream)
-                .query(row -> {
-                    if (Objects.equals(
-                            mergedOrganisationIds.of("", row.getString("firm")),
-                            mergedOrganisationIds.of("", row.getString("gone")))) {
-                        gone.add(String.valueOf(row.getString("enrolment")));
-                    }
-                });
+                        """).param(stream).query(row -> {
+            if (Objects.equals(
+                    mergedOrganisationIds.of("", row.getString("firm")),
+                    mergedOrganisationIds.of("", row.getString("gone")))) {
+                gone.add(String.valueOf(row.getString("enrolment")));
+            }
+        });
         return gone;
     }
 }

@@ -122,13 +122,10 @@ class EnrolmentRecords implements RecordDeclaration {
     }
 
     private static PageContent organisationsOn(String path) {
-        return PageContent.known(
-                path,
-                """
+        return PageContent.known(path, """
                 SELECT '/actors/' || organisation FROM enrolment WHERE initiative = :id
                 UNION SELECT '/actors/' || organisation FROM actor WHERE initiative = :id
-                """,
-                "organisation");
+                """, "organisation");
     }
 
     private static PublishedEvents enrolmentEvents() {

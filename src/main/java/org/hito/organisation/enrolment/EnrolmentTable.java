@@ -38,8 +38,7 @@ class EnrolmentTable {
                     WHERE later.initiative = %1$s.initiative AND later.organisation = %1$s.organisation
                       AND (later.status IN ('REQUESTED', 'ENROLLED', 'TO_DECIDE')
                         OR (later.requested_at, %1$s.id) > (%1$s.requested_at, later.id))))
-                """
-                .formatted(alias);
+                """.formatted(alias);
     }
 
     private final JdbcClient jdbc;
@@ -80,11 +79,12 @@ class EnrolmentTable {
 
     /** Newest first. */
     List<Enrolment> of(UUID initiative) {
-        return RequestCache.read(new OfInitiative(initiative), () -> jdbc.sql(
-                        SELECT + " WHERE e.initiative = ? AND " + notSuperseded("e") + NEWEST_FIRST)
-                .param(initiative)
-                .query(ROW)
-                .list());
+        return RequestCache.read(
+                new OfInitiative(initiative),
+                () -> jdbc.sql(SELECT + " WHERE e.initiative = ? AND " + notSuperseded("e") + NEWEST_FIRST)
+                        .param(initiative)
+                        .query(ROW)
+                        .list());
     }
 
     private record OfInitiative(UUID initiative) {}
@@ -115,8 +115,7 @@ class EnrolmentTable {
     }
 
     void add(Enrolment it) {
-        jdbc.sql(
-                        """
+        jdbc.sql("""
                         INSERT INTO enrolment (id, initiative, organisation, chain_link, why, requested_by, requested_at, status)
                         VALUES (?, ?, ?, ?, ?, ?, ?, ?)
                         """)
@@ -165,26 +164,19 @@ class EnrolmentTable {
     }
 
     void identity(UUID organisation, UUID initiative, UUID by, Instant at) {
-        jdbc.sql(
-                        """
+        jdbc.sql("""
                         INSERT INTO organisation_identity (organisation, initiative, declared_by, declared_at) VALUES (?, ?, ?, ?)
                         ON CONFLICT (organisation) DO UPDATE SET initiative = excluded.initiative,
                           declared_by = excluded.declared_by, declared_at = excluded.declared_at
-                        """)
-                .params(organisation, initiative, by, Timestamp.from(at))
-                .update();
+                        """).params(organisation, initiative, by, Timestamp.from(at)).update();
     }
 
     /** Deletes the firm's primary identity if it left that initiative, or is now in only one. */
     void forgetIdentity(UUID organisation, UUID left) {
-        jdbc.sql(
-                        """
+        jdbc.sql("""
                         DELETE FROM organisation_identity WHERE organisation = :organisation AND (initiative = :left
                           OR (SELECT count(*) FROM enrolment WHERE organisation = :organisation AND status IN ('REQUESTED', 'ENROLLED', 'TO_DECIDE')) < 2)
-                        """)
-                .param("organisation", organisation)
-                .param("left", left)
-                .update();
+                        """).param("organisation", organisation).param("left", left).update();
     }
 
     private static @Nullable String name(@Nullable ChainLink link) {

@@ -11,4 +11,9 @@ import org.jspecify.annotations.Nullable;
  * @param since when its row was last written
  */
 public record ImportedParticipant(
-        UUID id, UUID initiative, UUID organisation, String name, @Nullable ChainLink chainLink, Instant since) {}
+        UUID id,
+        UUID initiative,
+        UUID organisation,
+        String name,
+        @Nullable ChainLink chainLink,
+        Instant since) {}

@@ -4,4 +4,5 @@ import org.hito.organisation.register.ChainLink;
 import org.jspecify.annotations.Nullable;
 
 /** The form that proposes a firm for an initiative. */
-record RequestEnrolmentForm(String taxId, ChainLink chainLink, @Nullable String why) {}
+record RequestEnrolmentForm(
+        String taxId, ChainLink chainLink, @Nullable String why) {}

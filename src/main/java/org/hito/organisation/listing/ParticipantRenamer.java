@@ -63,8 +63,9 @@ class ParticipantRenamer {
         if (former.isEmpty() || NameNormaliser.withoutLegalForm(current).equals(key)) {
             return;
         }
-        if (otherSteps.stream().flatMap(it -> it.strings().stream()).anyMatch(it -> NameNormaliser.withoutLegalForm(it)
-                .equals(key))) {
+        if (otherSteps.stream()
+                .flatMap(it -> it.strings().stream())
+                .anyMatch(it -> NameNormaliser.withoutLegalForm(it).equals(key))) {
             throw new StateConflict("problem.former-name-in-use", name, current);
         }
         organisations.lock();

@@ -49,13 +49,10 @@ public class DuplicateOrganisationFinder {
     public Progress compareSome() {
         organisations.requireEditor();
         compare();
-        return jdbc.sql(
-                        """
+        return jdbc.sql("""
                         SELECT waiting, CASE WHEN waiting = 0 THEN 0 ELSE (SELECT count(*) FROM organisation) END AS "all"
                         FROM (SELECT count(DISTINCT organisation) AS waiting FROM organisation_uncompared) AS left_over
-                        """)
-                .query(Progress.class)
-                .single();
+                        """).query(Progress.class).single();
     }
 
     /** Compares all waiting organisations and returns the hundred most similar pairs. */
@@ -85,8 +82,7 @@ public class DuplicateOrganisationFinder {
      */
     public List<Pair> pairs() {
         organisations.requireEditor();
-        return jdbc.sql(
-                        """
+        return jdbc.sql("""
                         WITH likest AS (
                           SELECT one, other, round(likeness::numeric, 2)::float8 AS likeness
                           FROM organisation_alike ORDER BY organisation_alike.likeness DESC, one, other LIMIT :pairs
@@ -104,8 +100,7 @@ public class DuplicateOrganisationFinder {
                         FROM (SELECT l.*, a.name AS one_name, b.name AS other_name, (b.known, b.records) > (a.known, a.records) AS swap
                           FROM likest l JOIN weighed a ON a.id = l.one JOIN weighed b ON b.id = l.other) AS ordered
                         ORDER BY likeness DESC, one_name COLLATE "es-x-icu", one, other
-                        """
-                                .formatted(contributions.contributionsQuery(), services.deliveriesQuery()))
+                        """.formatted(contributions.contributionsQuery(), services.deliveriesQuery()))
                 .param("pairs", PAIRS)
                 .query(Pair.class)
                 .list();

@@ -19,9 +19,14 @@ import org.jspecify.annotations.Nullable;
  */
 @Schema(name = "SentMerge")
 public record MergeRequest(
-        @Schema(requiredMode = RequiredMode.REQUIRED) @Nullable String other,
+        @Schema(requiredMode = RequiredMode.REQUIRED) @Nullable
+        String other,
+
         @Nullable List<String> take,
         @Nullable String primaryInitiative,
-        @Schema(requiredMode = RequiredMode.REQUIRED) @Nullable String grounds,
+
+        @Schema(requiredMode = RequiredMode.REQUIRED) @Nullable
+        String grounds,
+
         @JsonAnySetter @Schema(hidden = true) @Nullable Map<String, @Nullable Object> others)
         implements ExtraKeys {}

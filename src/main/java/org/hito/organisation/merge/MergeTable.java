@@ -42,14 +42,10 @@ class MergeTable {
                 moved.merge(it.table(), rows, Integer::sum);
             }
         }
-        jdbc.sql(
-                        """
+        jdbc.sql("""
                         UPDATE organisation_identity SET organisation = :survivor WHERE organisation = :merged
                           AND NOT EXISTS (SELECT 1 FROM organisation_identity WHERE organisation = :survivor)
-                        """)
-                .param("survivor", survivor)
-                .param("merged", merged)
-                .update();
+                        """).param("survivor", survivor).param("merged", merged).update();
         jdbc.sql("DELETE FROM organisation_identity WHERE organisation = ?")
                 .param(merged)
                 .update();
@@ -69,8 +65,7 @@ class MergeTable {
 
     /** If both are participants of the same initiative, combines them into one with the data and commitments of both. */
     private void fold(UUID merged, UUID survivor) {
-        String both =
-                """
+        String both = """
                 FROM actor gone JOIN actor kept ON kept.initiative = gone.initiative AND kept.organisation = :survivor
                 WHERE gone.organisation = :merged
                 """;
@@ -83,8 +78,7 @@ class MergeTable {
                   municipality = coalesce(a.municipality, twice.municipality), contact = coalesce(a.contact, twice.contact),
                   why_key = coalesce(a.why_key, twice.why_key), joined = a.joined OR twice.joined
                 FROM (SELECT kept.id AS kept, gone.kind, gone.chain_link, gone.size, gone.anchor, gone.municipality, gone.contact, gone.why_key, gone.joined
-                """
-                        + both + ") AS twice WHERE a.id = twice.kept",
+                """ + both + ") AS twice WHERE a.id = twice.kept",
                 "DELETE FROM actor WHERE id IN (SELECT gone.id " + both + ")")) {
             jdbc.sql(statement)
                     .param("merged", merged)

@@ -47,19 +47,15 @@ public class ParticipantRemoval {
 
     /** Whether it has a commitment, a contribution, a delivered or planned service, or an enrolment proposal there. */
     public boolean hasRecords(UUID initiative, UUID organisation) {
-        return jdbc.sql(
-                        """
+        return jdbc.sql("""
                         SELECT EXISTS (SELECT 1 FROM actor_commitment c JOIN actor a ON a.id = c.actor
                             WHERE a.initiative = :initiative AND a.organisation = :organisation AND NOT c.dropped)
                           OR EXISTS (SELECT 1 FROM (%s) c WHERE initiative = :initiative AND organisation = :organisation AND NOT withdrawn)
                           OR EXISTS (SELECT 1 FROM (%s) d WHERE initiative = :initiative AND organisation = :organisation)
                           OR EXISTS (SELECT 1 FROM (%s) r WHERE initiative = :initiative AND organisation = :organisation)
                           OR EXISTS (SELECT 1 FROM enrolment WHERE initiative = :initiative AND organisation = :organisation AND proposed)
-                        """
-                                .formatted(
-                                        contributions.contributionsQuery(),
-                                        services.deliveriesQuery(),
-                                        services.requestsQuery()))
+                        """.formatted(
+                        contributions.contributionsQuery(), services.deliveriesQuery(), services.requestsQuery()))
                 .param("initiative", initiative)
                 .param("organisation", organisation)
                 .query(Boolean.class)
@@ -68,8 +64,7 @@ public class ParticipantRemoval {
 
     /** Whether it has such records, was added by an imported list, or any other record of the initiative refers to it. */
     public boolean hasAnyPart(UUID initiative, UUID organisation) {
-        String imported =
-                """
+        String imported = """
                 SELECT 1 FROM actor a JOIN import_item it ON it.record = a.id
                 WHERE a.initiative = :initiative AND a.organisation = :organisation
                   AND NOT EXISTS (SELECT 1 FROM annulment WHERE record = it.batch)

@@ -29,7 +29,8 @@ public record FirmProfile(
      * @param kinds the filters that have entries
      * @param kind the chosen filter, or null
      */
-    public record TimelinePage(List<TimelineKind> kinds, @Nullable TimelineKind kind, PageOf<TimelineEntry> entries) {}
+    public record TimelinePage(
+            List<TimelineKind> kinds, @Nullable TimelineKind kind, PageOf<TimelineEntry> entries) {}
 
     public TimelinePage page(@Nullable TimelineKind kind, @Nullable String after) {
         Cursor cursor = Cursor.parse(after, 1);

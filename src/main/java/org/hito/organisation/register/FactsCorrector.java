@@ -88,8 +88,7 @@ public class FactsCorrector {
 
     private Map<UUID, Origin> origins(UUID initiative, List<UUID> ids) {
         return jdbc
-                .sql(
-                        """
+                .sql("""
                         SELECT id, named_by IS NOT DISTINCT FROM :initiative AS own, supplied,
                           EXISTS (SELECT 1 FROM actor a WHERE a.organisation = o.id AND a.initiative <> :initiative) AS shared
                         FROM organisation o WHERE id = ANY (:ids)

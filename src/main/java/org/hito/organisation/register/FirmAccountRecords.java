@@ -42,8 +42,7 @@ class FirmAccountRecords implements RecordDeclaration {
                 : List.of(
                         firms("SELECT id AS person, organisation FROM person"),
                         // Also compares the value that pages show, including past ones, if it differs.
-                        firms(
-                                """
+                        firms("""
                                 SELECT p.id AS person, a.organisation FROM person p LEFT JOIN person_access a ON a.person = p.id
                                 WHERE a.organisation IS DISTINCT FROM p.organisation
                                 """));

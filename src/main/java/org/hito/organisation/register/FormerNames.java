@@ -35,18 +35,14 @@ public class FormerNames {
 
     private Map<String, String> by(String column, UUID initiative) {
         Map<String, String> found = new HashMap<>();
-        jdbc.sql(
-                        "SELECT former, " + column
-                                + """
+        jdbc.sql("SELECT former, " + column + """
                          FROM actor a
                         JOIN organisation o ON o.id = a.organisation OR o.merged_into = a.organisation
                         CROSS JOIN LATERAL unnest(o.former_names || CASE WHEN o.merged_into IS NULL THEN '{}' ELSE ARRAY[o.name] END) former
                         WHERE a.initiative = ?
-                        """)
-                .param(initiative)
-                .query(row -> {
-                    found.put(ClusterParticipant.normalised(row.getString(1)), row.getString(2));
-                });
+                        """).param(initiative).query(row -> {
+            found.put(ClusterParticipant.normalised(row.getString(1)), row.getString(2));
+        });
         return found;
     }
 
@@ -56,20 +52,15 @@ public class FormerNames {
      * @return the initiatives that used the old name and now use the new one
      */
     List<UUID> renamed(Organisation before, Organisation after) {
-        jdbc.sql(
-                        """
+        jdbc.sql("""
                         UPDATE organisation SET former_names = array_append(array_remove(former_names, :name), :name) WHERE id = :id
-                        """)
-                .param("name", before.name())
-                .param("id", after.id())
-                .update();
+                        """).param("name", before.name()).param("id", after.id()).update();
         return renameParticipants(after, before.name());
     }
 
     /** Renames the participants that have the old name, and returns their initiatives. */
     List<UUID> renameParticipants(Organisation organisation, String before) {
-        return jdbc.sql(
-                        """
+        return jdbc.sql("""
                         UPDATE actor a SET name = :name, name_key = :key
                         WHERE organisation = :id AND replace(name_key, ' ', '') = replace(:before, ' ', '')
                           AND NOT EXISTS (SELECT 1 FROM actor o WHERE o.initiative = a.initiative AND o.name_key = :key AND o.id <> a.id)
@@ -112,8 +103,7 @@ public class FormerNames {
     /** Whether the directory knows the organisation only from this initiative's forms. */
     public boolean knownOnlyFrom(UUID initiative, UUID organisation) {
         @Nullable
-        Boolean only = jdbc.sql(
-                        """
+        Boolean only = jdbc.sql("""
                         SELECT o.named_by = :initiative AND o.tax_id IS NULL AND o.merged_into IS NULL
                           AND NOT EXISTS (SELECT 1 FROM actor a WHERE a.organisation = o.id AND a.initiative <> :initiative)
                         FROM organisation o WHERE o.id = :organisation

@@ -18,8 +18,7 @@ import org.springframework.stereotype.Component;
 class OrganisationBatchTable {
 
     /** Only the B-tree answers a range. For a list of equal names, the planner may choose the far slower trigram index. */
-    private static final String NAMED =
-            """
+    private static final String NAMED = """
             (SELECT DISTINCT unnest(CAST(:keys AS text[])) AS key) asked CROSS JOIN LATERAL (
               SELECT * FROM organisation WHERE name_key BETWEEN asked.key AND asked.key OFFSET 0) o
             """;
@@ -31,12 +30,10 @@ class OrganisationBatchTable {
     }
 
     Map<String, String> byTaxIds(Collection<String> digits) {
-        return pairs(
-                """
+        return pairs("""
                 SELECT numbered.tax_id, o.name FROM organisation numbered JOIN organisation o ON o.id = coalesce(numbered.merged_into, numbered.id)
                 WHERE numbered.tax_id = ANY (:keys) ORDER BY numbered.merged_into IS NOT NULL
-                """,
-                digits);
+                """, digits);
     }
 
     Map<String, String> byNames(Collection<String> normalised) {
@@ -54,24 +51,20 @@ class OrganisationBatchTable {
     /** The organisations by the digits of their tax ids. A merged one resolves to its survivor. */
     Map<String, Organisation> organisationsByTaxId(Collection<String> digits) {
         Map<String, Organisation> found = new HashMap<>();
-        jdbc.sql(
-                        """
+        jdbc.sql("""
                         SELECT numbered.tax_id AS asked, o.* FROM organisation numbered
                         JOIN organisation o ON o.id = coalesce(numbered.merged_into, numbered.id)
                         WHERE numbered.tax_id = ANY (?) ORDER BY numbered.merged_into IS NOT NULL
-                        """)
-                .param(digits.toArray(String[]::new))
-                .query(row -> {
-                    found.putIfAbsent(row.getString("asked"), OrganisationTable.row(row, 0));
-                });
+                        """).param(digits.toArray(String[]::new)).query(row -> {
+            found.putIfAbsent(row.getString("asked"), OrganisationTable.row(row, 0));
+        });
         return found;
     }
 
     /** {@link OrganisationTable#byName} for many normalised names: the same spelling, or the only match without its legal form. */
     Map<String, Organisation> matching(List<String> names) {
         Map<String, Organisation> found = new HashMap<>();
-        jdbc.sql(
-                        """
+        jdbc.sql("""
                         SELECT asked.key AS asked, o.* FROM unnest(:keys, :bare) AS asked(key, bare)
                         JOIN organisation o ON o.id = coalesce(
                           (SELECT coalesce(merged_into, id) FROM organisation
@@ -95,15 +88,12 @@ class OrganisationBatchTable {
 
     Map<UUID, Organisation> current(Collection<UUID> ids) {
         Map<UUID, Organisation> found = new HashMap<>();
-        jdbc.sql(
-                        """
+        jdbc.sql("""
                         SELECT asked.id AS asked, o.* FROM organisation asked
                         JOIN organisation o ON o.id = coalesce(asked.merged_into, asked.id) WHERE asked.id = ANY (?)
-                        """)
-                .param(ids.toArray(UUID[]::new))
-                .query(row -> {
-                    found.put(row.getObject("asked", UUID.class), OrganisationTable.row(row, 0));
-                });
+                        """).param(ids.toArray(UUID[]::new)).query(row -> {
+            found.put(row.getObject("asked", UUID.class), OrganisationTable.row(row, 0));
+        });
         return found;
     }
 
@@ -125,8 +115,7 @@ class OrganisationBatchTable {
     }
 
     void add(List<Organisation> all, Instant now) {
-        jdbc.sql(
-                        """
+        jdbc.sql("""
                         INSERT INTO organisation (id, name, name_key, tax_id, kind, size, chain_links, anchor, constituted, municipality, registered_at)
                         SELECT id, name, name_key, tax_id, kind, size, string_to_array(links, ','), anchor, constituted, municipality, :now
                         FROM unnest(CAST(:ids AS uuid[]), :names, :keys, :taxIds, :kinds, :sizes, :links, CAST(:anchors AS boolean[]),

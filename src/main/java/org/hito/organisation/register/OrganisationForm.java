@@ -42,7 +42,8 @@ class OrganisationForm {
     /** Shows the same question with a link to each similar organisation, also while other answers are wrong. */
     CommandFormLayout warnOfSimilar(CommandFormLayout page, Function<String, List<Organisation>> similarTo) {
         return page.warning(
-                "actor.similar.other", data -> similarTo.apply(data.path("name").asString("")).stream()
+                "actor.similar.other",
+                data -> similarTo.apply(data.path("name").asString("")).stream()
                         .map(this::warning)
                         .toList());
     }

@@ -70,8 +70,7 @@ class OrganisationList {
 
     /** The distinct municipalities, for a filter. Each takes one index lookup. */
     List<String> municipalities() {
-        return jdbc.sql(
-                        """
+        return jdbc.sql("""
                         WITH RECURSIVE one (key, name, n) AS (
                           (SELECT lower(municipality), municipality, 1 FROM organisation
                             WHERE municipality IS NOT NULL AND merged_into IS NULL ORDER BY lower(municipality), municipality LIMIT 1)
@@ -82,9 +81,7 @@ class OrganisationList {
                             ORDER BY lower(o.municipality), o.municipality LIMIT 1) next
                           WHERE n < 300)
                         SELECT name FROM one ORDER BY n
-                        """)
-                .query(String.class)
-                .list();
+                        """).query(String.class).list();
     }
 
     private static @Nullable String name(@Nullable Enum<?> constant) {

@@ -14,12 +14,10 @@ public final class OrganisationLiveTable {
         return LiveTable.of(name, from, "/actors/{it.id}")
                 .where("it.merged_into IS NULL")
                 .visibleIf(scope -> String.valueOf(organisations.mayRead()))
-                .filteredBy(
-                        """
+                .filteredBy("""
                         EXISTS (SELECT 1 FROM actor a JOIN initiative_view i ON i.id = a.initiative
                                 WHERE a.organisation = it.id AND i.id = :initiative AND %s)
-                        """
-                                .formatted(InitiativeAccess.SEEN));
+                        """.formatted(InitiativeAccess.SEEN));
     }
 
     static LiveTable of(Organisations organisations) {

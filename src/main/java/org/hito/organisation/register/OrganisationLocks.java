@@ -28,8 +28,7 @@ public class OrganisationLocks {
 
     /** Locks every initiative in which one of the organisations takes part, has taken part or was proposed. */
     public void lockInitiatives(UUID... organisations) {
-        locks.lockAll(() -> jdbc.sql(
-                        """
+        locks.lockAll(() -> jdbc.sql("""
                         SELECT initiative FROM actor WHERE organisation = ANY (:ids)
                         UNION SELECT initiative FROM enrolment WHERE organisation = ANY (:ids)
                         """)

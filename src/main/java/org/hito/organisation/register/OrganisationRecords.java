@@ -110,10 +110,7 @@ class OrganisationRecords implements RecordDeclaration {
                                 List.of(ORGANISATION),
                                 List.of(NAME, FACTS),
                                 Match.COPY,
-                                rows.of(
-                                        "/actors/{id}",
-                                        ORGANISATION,
-                                        """
+                                rows.of("/actors/{id}", ORGANISATION, """
                                         SELECT id AS organisation, name, jsonb_build_object('taxId', tax_id, 'kind', kind, 'size', size,
                                           'chainLinks', to_jsonb(chain_links), 'anchor', anchor, 'constituted', constituted,
                                           'municipality', municipality) AS "facts:json"

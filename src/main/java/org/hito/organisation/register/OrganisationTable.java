@@ -44,10 +44,12 @@ class OrganisationTable {
     }
 
     Optional<Organisation> find(UUID id) {
-        return RequestCache.read(new One(id), () -> jdbc.sql("SELECT * FROM organisation WHERE id = ?")
-                .param(id)
-                .query(OrganisationTable::row)
-                .optional());
+        return RequestCache.read(
+                new One(id),
+                () -> jdbc.sql("SELECT * FROM organisation WHERE id = ?")
+                        .param(id)
+                        .query(OrganisationTable::row)
+                        .optional());
     }
 
     private record One(UUID id) {}
@@ -85,14 +87,10 @@ class OrganisationTable {
 
     /** A merged organisation resolves to its survivor. */
     Optional<Organisation> byTaxId(TaxId taxId) {
-        return jdbc.sql(
-                        """
+        return jdbc.sql("""
                         SELECT o.* FROM organisation numbered JOIN organisation o ON o.id = coalesce(numbered.merged_into, numbered.id)
                         WHERE numbered.tax_id = ? ORDER BY numbered.merged_into IS NOT NULL, numbered.registered_at LIMIT 1
-                        """)
-                .param(taxId.digits())
-                .query(OrganisationTable::row)
-                .optional();
+                        """).param(taxId.digits()).query(OrganisationTable::row).optional();
     }
 
     /**
@@ -104,8 +102,7 @@ class OrganisationTable {
     }
 
     private Optional<Organisation> butForLegalForm(String nameKey) {
-        List<Organisation> found = jdbc.sql(
-                        """
+        List<Organisation> found = jdbc.sql("""
                         SELECT * FROM organisation WHERE id IN (
                           SELECT coalesce(merged_into, id) FROM organisation
                           WHERE starts_with(replace(name_key, ' ', ''), :bare)
@@ -120,15 +117,11 @@ class OrganisationTable {
     }
 
     private Optional<Organisation> spelt(String nameKey) {
-        return jdbc.sql(
-                        """
+        return jdbc.sql("""
                         SELECT o.* FROM organisation named JOIN organisation o ON o.id = coalesce(named.merged_into, named.id)
                         WHERE replace(named.name_key, ' ', '') = replace(:key, ' ', '')
                         ORDER BY named.name_key <> :key, named.merged_into IS NOT NULL, named.registered_at, named.id LIMIT 1
-                        """)
-                .param("key", nameKey)
-                .query(OrganisationTable::row)
-                .optional();
+                        """).param("key", nameKey).query(OrganisationTable::row).optional();
     }
 
     Map<UUID, String> names(Collection<UUID> ids) {
@@ -150,8 +143,7 @@ class OrganisationTable {
     }
 
     void add(Organisation organisation, Instant now) {
-        jdbc.sql(
-                        """
+        jdbc.sql("""
                         INSERT INTO organisation (id, name, name_key, tax_id, kind, size, chain_links, anchor, constituted, municipality, registered_at)
                         VALUES (:id, :name, :nameKey, :taxId, :kind, :size, :chainLinks, :anchor, :constituted, :municipality, :now)
                         """)
@@ -161,14 +153,11 @@ class OrganisationTable {
     }
 
     void change(Organisation organisation) {
-        jdbc.sql(
-                        """
+        jdbc.sql("""
                         UPDATE organisation SET name = :name, name_key = :nameKey, tax_id = :taxId, kind = :kind, size = :size,
                           chain_links = :chainLinks, anchor = :anchor, constituted = :constituted, municipality = :municipality
                         WHERE id = :id
-                        """)
-                .params(columns(organisation))
-                .update();
+                        """).params(columns(organisation)).update();
     }
 
     /** Firms by name. */
@@ -193,8 +182,7 @@ class OrganisationTable {
      * @param excludedId an id to exclude, or null
      */
     List<Organisation> similar(@Nullable UUID excludedId, String name) {
-        return jdbc.sql(
-                        """
+        return jdbc.sql("""
                         SELECT o.* FROM organisations_like(:key, :least) near JOIN organisation o ON o.id = near.id
                         WHERE o.id IS DISTINCT FROM CAST(:id AS uuid) ORDER BY near.likeness DESC, o.id LIMIT :rows
                         """)
@@ -208,11 +196,12 @@ class OrganisationTable {
 
     /** Initiatives in which it takes part. */
     List<UUID> initiatives(UUID organisation) {
-        return RequestCache.read(new TakesPart(organisation), () -> jdbc.sql(
-                        "SELECT initiative FROM actor WHERE organisation = ? ORDER BY initiative")
-                .param(organisation)
-                .query(UUID.class)
-                .list());
+        return RequestCache.read(
+                new TakesPart(organisation),
+                () -> jdbc.sql("SELECT initiative FROM actor WHERE organisation = ? ORDER BY initiative")
+                        .param(organisation)
+                        .query(UUID.class)
+                        .list());
     }
 
     private record TakesPart(UUID organisation) {}

@@ -16,8 +16,7 @@ public class ParticipantCommitments {
 
     private static final Rows<StoredCommitment> ROW = Rows.of(StoredCommitment.class);
 
-    private static final String SELECT =
-            """
+    private static final String SELECT = """
             SELECT c.id, c.initiative, a.organisation, a.name AS commitment_actor, c.kind AS commitment_kind,
               c.description AS commitment_description, c.hours_per_month AS commitment_hours_per_month,
               c.amount AS commitment_amount, c.currency AS commitment_currency, c.signatory AS commitment_signatory,

@@ -19,8 +19,7 @@ public class ParticipantSearch {
     private static final int FEW = 500;
 
     /** Visibility is checked in sort order, until there are enough results. */
-    private static final String FOUND =
-            """
+    private static final String FOUND = """
             SELECT a.id, a.initiative, a.name FROM (SELECT * FROM actor WHERE %1$s AND %2$s AND name_key LIKE ALL (:words) ORDER BY %3$s %5$s) a
             WHERE (SELECT %4$s FROM initiative_view i WHERE i.id = a.initiative)
             ORDER BY %3$s LIMIT :limit

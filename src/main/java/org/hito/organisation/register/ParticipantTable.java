@@ -34,26 +34,18 @@ class ParticipantTable {
     }
 
     List<ClusterParticipant> actors(UUID initiative) {
-        return jdbc.sql(
-                        """
+        return jdbc.sql("""
                         SELECT id, name, kind, chain_link, size, anchor, municipality, contact, why_key
                         FROM actor WHERE initiative = ? ORDER BY lower(name), id
-                        """)
-                .param(initiative)
-                .query(PARTICIPANT)
-                .list();
+                        """).param(initiative).query(PARTICIPANT).list();
     }
 
     /** The names of the participants that are firms, according to the initiative or else the directory. */
     List<String> firms(UUID initiative) {
-        return jdbc.sql(
-                        """
+        return jdbc.sql("""
                         SELECT a.name FROM actor a JOIN organisation o ON o.id = a.organisation
                         WHERE a.initiative = ? AND coalesce(a.kind, o.kind) = 'FIRM' ORDER BY lower(a.name), a.id
-                        """)
-                .param(initiative)
-                .query(String.class)
-                .list();
+                        """).param(initiative).query(String.class).list();
     }
 
     /**
@@ -69,8 +61,7 @@ class ParticipantTable {
      * name in the initiative.
      */
     List<FirmName> firmNames(UUID initiative) {
-        return jdbc.sql(
-                        """
+        return jdbc.sql("""
                         WITH firm AS (
                           SELECT o.id, o.name, o.former_names, a.name AS called FROM actor a JOIN organisation o ON o.id = a.organisation
                           WHERE a.initiative = ? AND coalesce(a.kind, o.kind) = 'FIRM')
@@ -80,10 +71,7 @@ class ParticipantTable {
                         UNION ALL SELECT id, id, name, 2 FROM firm
                         UNION ALL SELECT id, id, called, 3 FROM firm
                         ORDER BY age, name, known
-                        """)
-                .param(initiative)
-                .query(FirmName.class)
-                .list();
+                        """).param(initiative).query(FirmName.class).list();
     }
 
     /** The organisation ids by participant id. */
@@ -103,17 +91,14 @@ class ParticipantTable {
     /** In the order of their names. */
     Map<ClusterParticipant, Part> parts(UUID initiative) {
         Map<ClusterParticipant, Part> found = new LinkedHashMap<>();
-        jdbc.sql(
-                        """
+        jdbc.sql("""
                         SELECT a.id, a.name, a.kind, a.chain_link, a.size, a.anchor, a.municipality, a.contact, a.why_key,
                           a.organisation, coalesce(a.kind, o.kind) AS known_kind, s.standing, s.reasons
                         FROM actor_standing s JOIN actor a ON a.id = s.actor JOIN organisation o ON o.id = a.organisation
                         WHERE s.initiative = ? ORDER BY lower(a.name), a.id
-                        """)
-                .param(initiative)
-                .query(row -> {
-                    found.put(PARTICIPANT.mapRow(row, 0), PART.mapRow(row, 0));
-                });
+                        """).param(initiative).query(row -> {
+            found.put(PARTICIPANT.mapRow(row, 0), PART.mapRow(row, 0));
+        });
         return found;
     }
 
@@ -124,8 +109,7 @@ class ParticipantTable {
     }
 
     void keepAsContributors(UUID initiative, List<UUID> organisations) {
-        jdbc.sql(
-                        """
+        jdbc.sql("""
                         UPDATE actor a SET joined = false WHERE initiative = ? AND organisation = ANY (?) AND joined AND kind IS NULL
                           AND NOT EXISTS (SELECT 1 FROM enrolment e WHERE e.initiative = a.initiative AND e.organisation = a.organisation)
                         """)
@@ -136,8 +120,7 @@ class ParticipantTable {
 
     /** Inserts the organisation as a contributor, until it joins. */
     void insert(UUID initiative, UUID organisation, String key, ClusterParticipant participant) {
-        jdbc.sql(
-                        """
+        jdbc.sql("""
                         INSERT INTO actor (id, initiative, organisation, name_key, name, kind, chain_link, size, anchor, municipality, contact, why_key, joined)
                         VALUES (:id, :initiative, :organisation, :key, :name, :kind, :chainLink, :size, :anchor, :municipality, :contact, :whyKey, false)
                         """)
@@ -150,14 +133,10 @@ class ParticipantTable {
     }
 
     void update(ClusterParticipant participant) {
-        jdbc.sql(
-                        """
+        jdbc.sql("""
                         UPDATE actor SET name = :name, kind = :kind, chain_link = :chainLink, size = :size, anchor = :anchor,
                           municipality = :municipality, contact = :contact, why_key = :whyKey WHERE id = :id
-                        """)
-                .param("id", participant.id())
-                .params(facts(participant))
-                .update();
+                        """).param("id", participant.id()).params(facts(participant)).update();
     }
 
     /** People whom a form named before they were asked for their consent (Ley 1581/2012). */
@@ -196,24 +175,20 @@ class ParticipantTable {
 
     Map<Commitment, UUID> commitments(UUID initiative) {
         Map<Commitment, UUID> found = new LinkedHashMap<>();
-        jdbc.sql(
-                        """
+        jdbc.sql("""
                         SELECT c.id, a.name AS actor, c.kind, c.description, c.hours_per_month, c.amount, c.currency, c.signatory, c.until
                         FROM actor_commitment c JOIN actor a ON a.id = c.actor
                         WHERE c.initiative = ? AND NOT c.dropped ORDER BY lower(a.name), c.position
-                        """)
-                .param(initiative)
-                .query(row -> {
-                    found.put(COMMITMENT.mapRow(row, 0), row.getObject("id", UUID.class));
-                });
+                        """).param(initiative).query(row -> {
+            found.put(COMMITMENT.mapRow(row, 0), row.getObject("id", UUID.class));
+        });
         return found;
     }
 
     /** Adds a commitment and returns its id. */
     UUID add(UUID initiative, UUID participant, Commitment commitment) {
         UUID id = UUID.randomUUID();
-        jdbc.sql(
-                        """
+        jdbc.sql("""
                         INSERT INTO actor_commitment
                           (id, initiative, actor, kind, description, hours_per_month, amount, currency, signatory, until)
                         VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?)

@@ -70,8 +70,10 @@ public class ParticipantTaxIds {
     public String register(OrganisationFacts facts, TaxId taxId, UUID initiative) {
         organisations.lock();
         return table.byTaxId(taxId)
-                .orElseGet(() -> organisations.addOrChange(facts.name(), initiative, it -> it.completedWith(facts)
-                        .withTaxId(Objects.requireNonNullElse(it.taxId(), taxId))))
+                .orElseGet(() -> organisations.addOrChange(
+                        facts.name(),
+                        initiative,
+                        it -> it.completedWith(facts).withTaxId(Objects.requireNonNullElse(it.taxId(), taxId))))
                 .name();
     }
 }

@@ -65,7 +65,8 @@ public class RegisterPreview {
     }
 
     private static Optional<String> taxId(OrganisationFacts row) {
-        return TaxId.read(row.name()).filter(TaxId.Typed::hasValidCheckDigit).map(it -> it.taxId()
-                .digits());
+        return TaxId.read(row.name())
+                .filter(TaxId.Typed::hasValidCheckDigit)
+                .map(it -> it.taxId().digits());
     }
 }

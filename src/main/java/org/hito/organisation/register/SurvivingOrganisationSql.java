@@ -15,7 +15,6 @@ public final class SurvivingOrganisationSql {
         return """
                 JOIN LATERAL (SELECT id, name FROM organisation
                   WHERE id = (SELECT coalesce(merged_into, id) FROM organisation WHERE id = %s) OFFSET 0) %s ON true
-                """
-                .formatted(column, alias);
+                """.formatted(column, alias);
     }
 }

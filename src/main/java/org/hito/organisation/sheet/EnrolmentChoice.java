@@ -13,7 +13,10 @@ import org.jspecify.annotations.Nullable;
  * @param constituted whether the firms of which it is not known are legally constituted
  */
 public record EnrolmentChoice(
-        UUID initiative, @Nullable ChainLink chainLink, boolean constituted, @Nullable String municipality) {
+        UUID initiative,
+        @Nullable ChainLink chainLink,
+        boolean constituted,
+        @Nullable String municipality) {
 
     /** No known value is replaced. */
     Organisation complete(Organisation it) {

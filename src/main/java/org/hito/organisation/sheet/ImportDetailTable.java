@@ -59,15 +59,11 @@ class ImportDetailTable {
     }
 
     Counts counts(UUID id) {
-        return jdbc.sql(
-                        """
+        return jdbc.sql("""
                         SELECT count(*) AS organisations, count(codes) AS codes,
                           (SELECT count(*) FROM actor_import_contact WHERE import = :id) AS people
                         FROM actor_import_organisation WHERE import = :id
-                        """)
-                .param("id", id)
-                .query(Counts.class)
-                .single();
+                        """).param("id", id).query(Counts.class).single();
     }
 
     List<Row> rows(UUID id, int limit) {
@@ -79,8 +75,7 @@ class ImportDetailTable {
 
     /** A batch of the rows that have codes and whose organisation is registered. They name the survivor of a merge. */
     List<Row> withCodes(UUID id, int after) {
-        return jdbc.sql(
-                        """
+        return jdbc.sql("""
                         SELECT r.line, coalesce(o.merged_into, o.id) AS organisation, r.codes
                         FROM actor_import_organisation r JOIN organisation o ON o.id = r.organisation
                         WHERE r.import = ? AND r.line > ? AND r.codes IS NOT NULL ORDER BY r.line LIMIT ?
@@ -92,8 +87,7 @@ class ImportDetailTable {
 
     /** The people of the organisations that are joining, or that are participants in one of the initiatives. */
     List<Person> people(UUID id, Collection<UUID> initiatives, Collection<UUID> joining) {
-        return jdbc.sql(
-                        """
+        return jdbc.sql("""
                         SELECT * FROM (
                           SELECT p.line, coalesce(o.merged_into, p.organisation) AS organisation, p.person
                           FROM actor_import_contact p LEFT JOIN organisation o ON o.id = p.organisation

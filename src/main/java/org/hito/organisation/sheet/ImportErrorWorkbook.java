@@ -89,8 +89,9 @@ public class ImportErrorWorkbook {
         for (int i = 0; i < read.columns().size(); i++) {
             Column column = read.columns().get(i).column();
             if (column != null
-                    && errors.stream().anyMatch(it -> OrganisationImport.withoutIndex(it.field())
-                            .equals(column.field()))) {
+                    && errors.stream()
+                            .anyMatch(it ->
+                                    OrganisationImport.withoutIndex(it.field()).equals(column.field()))) {
                 page.style(row, i).fillColor(WRONG).set();
             }
         }

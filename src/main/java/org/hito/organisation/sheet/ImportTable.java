@@ -69,8 +69,7 @@ class ImportTable {
 
     /** Stores an uploaded file as a preview. No organisation is registered yet. */
     void add(OrganisationImport read, UUID person) {
-        jdbc.sql(
-                        """
+        jdbc.sql("""
                         INSERT INTO actor_import (id, person, file_name, sha256, at, status, file, columns, unused, kind, left_out, summary, unchanged)
                         VALUES (:id, :person, :fileName, :sha256, :at, :status, :file, CAST(:columns AS jsonb), :unused, :kind,
                           CAST(:left AS jsonb), CAST(:summary AS jsonb), :unchanged)
@@ -112,8 +111,7 @@ class ImportTable {
     }
 
     void add(UUID id, List<ImportLine> lines) {
-        jdbc.sql(
-                        """
+        jdbc.sql("""
                         INSERT INTO actor_import_line (import, line, name, facts, errors, similar_to, correction)
                         SELECT :id, CAST(line AS integer), name, CAST(facts AS jsonb), CAST(errors AS jsonb), similar_to,
                           CAST(correction AS jsonb)
@@ -161,8 +159,7 @@ class ImportTable {
     }
 
     Optional<OrganisationImport> find(UUID id, UUID person) {
-        return jdbc.sql(
-                        """
+        return jdbc.sql("""
                         SELECT i.*, i.left_out AS left,
                           (SELECT count(*) FROM actor_import_line l WHERE l.import = i.id) + i.unchanged AS lines,
                           (SELECT count(*) FROM actor_import_line l WHERE l.import = i.id AND errors IS NULL) AS good,
@@ -172,10 +169,7 @@ class ImportTable {
                           (SELECT count(*) FROM actor_import_line l
                             WHERE l.import = i.id AND l.facts -> 'digitWorkedOut' IS NOT NULL) AS digits
                         FROM actor_import i WHERE i.id = ? AND i.person = ?
-                        """)
-                .params(id, person)
-                .query(IMPORT)
-                .optional();
+                        """).params(id, person).query(IMPORT).optional();
     }
 
     Optional<UUID> last(UUID person) {

@@ -98,13 +98,12 @@ final class OrganisationRowValidator {
 
     /** Adds the allowed values to the error, because a file, unlike a form, does not show them. */
     private FieldError withAllowedValues(FieldError error) {
-        Enum<?>[] choices =
-                switch (error.code() + " " + OrganisationImport.withoutIndex(error.field())) {
-                    case "option kind" -> ActorKind.values();
-                    case "option size" -> FirmSize.values();
-                    case "option chainLinks" -> ChainLink.values();
-                    default -> new Enum<?>[0];
-                };
+        Enum<?>[] choices = switch (error.code() + " " + OrganisationImport.withoutIndex(error.field())) {
+            case "option kind" -> ActorKind.values();
+            case "option size" -> FirmSize.values();
+            case "option chainLinks" -> ChainLink.values();
+            default -> new Enum<?>[0];
+        };
         if (choices.length == 0) {
             return error;
         }

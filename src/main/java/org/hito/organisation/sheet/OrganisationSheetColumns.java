@@ -19,7 +19,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param kind of all rows, if no column has it
  */
-record OrganisationSheetColumns(MappedSheet mapped, @Nullable ActorKind kind, TaxIdCells taxIds) {
+record OrganisationSheetColumns(
+        MappedSheet mapped, @Nullable ActorKind kind, TaxIdCells taxIds) {
 
     /** A chamber writes "73001 - IBAGUE". */
     private static final Pattern MUNICIPALITY_CODE = Pattern.compile("^[0-9]{4,5} ?- ?(?=\\p{L})");

@@ -9,4 +9,5 @@ import org.jspecify.annotations.Nullable;
  * @param column the field of the organisation that it holds, or null
  * @param detail the other data that it holds instead, or null. The column is not used if both are null
  */
-public record TakenColumn(String heading, @Nullable Column column, @Nullable DetailColumn detail) {}
+public record TakenColumn(
+        String heading, @Nullable Column column, @Nullable DetailColumn detail) {}

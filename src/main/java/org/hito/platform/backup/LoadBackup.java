@@ -22,8 +22,7 @@ import org.postgresql.copy.PGCopyOutputStream;
 public final class LoadBackup {
 
     /** The foreign keys. They are dropped while rows are loaded, then recreated and validated. */
-    private static final String REFERENCES =
-            """
+    private static final String REFERENCES = """
             SELECT format('ALTER TABLE %s DROP CONSTRAINT %I', conrelid::regclass, conname),
               format('ALTER TABLE %s ADD CONSTRAINT %I %s', conrelid::regclass, conname, pg_get_constraintdef(oid))
             FROM pg_constraint WHERE contype = 'f' AND conparentid = 0

@@ -40,8 +40,7 @@ import tools.jackson.databind.json.JsonMapper;
 @DirectTableAccess("A backup copies every table.")
 public final class TakeBackup {
 
-    private static final String TABLES =
-            """
+    private static final String TABLES = """
             SELECT c.relname, c.relnamespace <> current_schema()::regnamespace AS past,
               string_agg(quote_ident(a.attname), ', ' ORDER BY a.attnum) AS columns
             FROM pg_class c JOIN pg_attribute a ON a.attrelid = c.oid AND a.attnum > 0 AND NOT a.attisdropped AND a.attgenerated = ''
@@ -51,8 +50,7 @@ public final class TakeBackup {
             """;
 
     /** Bytes of all tables but the evidence, of all evidence files, and of the distinct ones. */
-    private static final String SIZES =
-            """
+    private static final String SIZES = """
             SELECT coalesce(sum(pg_table_size(oid)), 0), (SELECT coalesce(sum(size), 0) FROM document),
               (SELECT coalesce(sum(size), 0) FROM (SELECT DISTINCT sha256, size FROM document) it)
             FROM pg_class

@@ -61,8 +61,12 @@ final class PostgresUpgrade {
         Path parts = next.begin();
         try {
             Path copy = parts.resolve("all.zip");
-            RunningServer.during(former, place, settings, embeddedDatabasePasswords, it -> new TakeBackup(it, root)
-                    .beforeUpgrade(copy));
+            RunningServer.during(
+                    former,
+                    place,
+                    settings,
+                    embeddedDatabasePasswords,
+                    it -> new TakeBackup(it, root).beforeUpgrade(copy));
             RunningServer.during(programs, parts.resolve("postgres"), settings, embeddedDatabasePasswords, it -> {
                 try (BackupFile file = BackupFile.open(copy)) {
                     new LoadBackup(it).withoutUpgrade(file);

@@ -70,8 +70,9 @@ class ApiReplays implements ResponseBodyAdvice<Object> {
                         : IdempotencyKeys.EXACT_JSON.readTree(withoutSecrets.writeValueAsBytes(body));
                 if (stored instanceof ObjectNode object
                         && !PlausibilityWarnings.raised().isEmpty()) {
-                    PlausibilityWarnings.raised().forEach(it -> object.withArrayProperty(ApiWarning.FIELD)
-                            .add(withoutSecrets.<JsonNode>valueToTree(it)));
+                    PlausibilityWarnings.raised()
+                            .forEach(it -> object.withArrayProperty(ApiWarning.FIELD)
+                                    .add(withoutSecrets.<JsonNode>valueToTree(it)));
                 }
                 String location = response.getHeaders().getFirst(HttpHeaders.LOCATION);
                 requests.succeeded(keyed, new StoredResponse(status, location, stored, true));

@@ -50,8 +50,7 @@ public class IdempotencyKeys {
     }
 
     Optional<UsedKey> find(String id) {
-        return jdbc.sql(
-                        """
+        return jdbc.sql("""
                         SELECT attempt, target, fingerprint, status, location, coalesce(body, reduced_body) AS body, complete,
                                expires_at <= ? AS expired
                         FROM idempotency_key WHERE id = ?
@@ -76,8 +75,7 @@ public class IdempotencyKeys {
     /** Writes the key and the response so far. Until the request is finished, it does so only in a transaction that has written. */
     Saved save(IdempotentRequest request) {
         StoredResponse response = request.response;
-        return jdbc.sql(
-                        """
+        return jdbc.sql("""
                         WITH effect AS MATERIALIZED (SELECT :finished OR pg_current_xact_id_if_assigned() IS NOT NULL AS present),
                         saved AS (
                           INSERT INTO idempotency_key AS k

@@ -17,7 +17,8 @@ import tools.jackson.databind.node.ObjectNode;
  * @param body for a page, its flash message and query
  * @param complete false while the first request may still store more
  */
-record StoredResponse(int status, @Nullable String location, @Nullable JsonNode body, boolean complete) {
+record StoredResponse(
+        int status, @Nullable String location, @Nullable JsonNode body, boolean complete) {
 
     static final StoredResponse UNKNOWN = new StoredResponse(0, null, null, false);
 

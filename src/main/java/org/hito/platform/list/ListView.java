@@ -36,13 +36,18 @@ public record ListView<T>(
      * @param path sorts by this column, or is null
      * @param order the value of {@code aria-sort}, or null
      */
-    public record Heading(String text, boolean numeric, @Nullable String path, @Nullable String order) {}
+    public record Heading(
+            String text,
+            boolean numeric,
+            @Nullable String path,
+            @Nullable String order) {}
 
     /**
      * @param id null if the row cannot be selected
      * @param editPath null if it cannot be edited
      */
-    public record Row<T>(T item, @Nullable String id, @Nullable String editPath, Cell title, List<Cell> cells) {}
+    public record Row<T>(
+            T item, @Nullable String id, @Nullable String editPath, Cell title, List<Cell> cells) {}
 
     /** @param template with {@code fragment}, draws the cell instead, or adds to a title */
     public record Cell(
@@ -89,7 +94,11 @@ public record ListView<T>(
 
     public record Action(String label, String path, boolean post) {}
 
-    public record Empty(@Nullable String icon, String titleKey, @Nullable String textKey, boolean keepsFilters) {}
+    public record Empty(
+            @Nullable String icon,
+            String titleKey,
+            @Nullable String textKey,
+            boolean keepsFilters) {}
 
     /** Whether the list has no rows at all, as opposed to none that match. */
     public boolean isBlank() {

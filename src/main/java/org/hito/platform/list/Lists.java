@@ -125,9 +125,12 @@ public class Lists {
     }
 
     private static <T> void offerExport(RecordList<T> list, ListQuery<T> query, Model model) {
-        ListExport<T> export = ListExport.offer(model, list.name, next -> list.source
-                .page(query, next, EXPORT_BATCH)
-                .with(rows -> rows.stream().filter(list.exportedRows).toList()));
+        ListExport<T> export = ListExport.offer(
+                model,
+                list.name,
+                next -> list.source
+                        .page(query, next, EXPORT_BATCH)
+                        .with(rows -> rows.stream().filter(list.exportedRows).toList()));
         list.columns.stream().filter(it -> it.exported).forEach(it -> export.column(it.name, it::shown));
     }
 

@@ -61,16 +61,15 @@ public final class SortKey {
     /** The keys of a column that may be null. The first one puts absent values last. */
     static List<SortKey> of(Column<?> column, boolean descending) {
         String sql = "(" + column.requiredSql() + ")";
-        SortKey value =
-                switch (column.type) {
-                    case TEXT -> text("coalesce(" + sql + "::text, '')");
-                    case NUMBER, MONEY -> number("coalesce(" + sql + ", 0)::numeric");
-                    case DATE -> date("coalesce(" + sql + ", DATE '2000-01-01')");
-                    case TIME -> time("coalesce(" + sql + ", to_timestamp(0))");
-                    case FLAG -> number("coalesce(" + sql + "::int, 0)");
-                    case LABEL, STATUS ->
-                        number("coalesce(array_position(%s, %s::text), 0)".formatted(array(column.constants), sql));
-                };
+        SortKey value = switch (column.type) {
+            case TEXT -> text("coalesce(" + sql + "::text, '')");
+            case NUMBER, MONEY -> number("coalesce(" + sql + ", 0)::numeric");
+            case DATE -> date("coalesce(" + sql + ", DATE '2000-01-01')");
+            case TIME -> time("coalesce(" + sql + ", to_timestamp(0))");
+            case FLAG -> number("coalesce(" + sql + "::int, 0)");
+            case LABEL, STATUS ->
+                number("coalesce(array_position(%s, %s::text), 0)".formatted(array(column.constants), sql));
+        };
         return List.of(number("(" + sql + (descending ? " IS NOT NULL" : " IS NULL") + ")::int"), value);
     }
 

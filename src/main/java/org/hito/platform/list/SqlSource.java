@@ -254,12 +254,11 @@ public final class SqlSource<T> extends ListSource<T> {
         StringBuilder where = new StringBuilder("true");
         for (ListQuery.Condition<?> condition : query.conditions()) {
             String name = "listFilter" + parameters.size();
-            String operator =
-                    switch (condition.comparison()) {
-                        case EQUAL -> "=";
-                        case AT_LEAST -> ">=";
-                        case LESS -> "<";
-                    };
+            String operator = switch (condition.comparison()) {
+                case EQUAL -> "=";
+                case AT_LEAST -> ">=";
+                case LESS -> "<";
+            };
             where.append(" AND (%s) %s :%s".formatted(condition.column().requiredSql(), operator, name));
             parameters.put(name, parameter(condition.value()));
         }

@@ -21,8 +21,7 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
 public class InitiativeLocks {
 
     /** The timeout frees the locks of an instance that has lost its connection without the server noticing. */
-    private static final String TRY_LOCK =
-            """
+    private static final String TRY_LOCK = """
             SELECT owner.id, pg_try_advisory_xact_lock(hashtextextended('initiative:' || owner.id, 0)),
                    set_config('idle_in_transaction_session_timeout', '90s', true)
             FROM (%s) owner (id) LIMIT 1

@@ -35,18 +35,19 @@ class WarningDescription implements GlobalOpenApiCustomizer {
                         .addProperty("code", new StringSchema().description("Such as ABOVE_PLEDGE"))
                         .addProperty("text", new StringSchema())
                         .required(List.of("code", "text")));
-        document.getPaths().forEach((path, item) -> item.readOperationsMap().forEach((method, operation) -> {
-            if (method != PathItem.HttpMethod.GET) {
-                if (operation.getRequestBody() != null || ASKING_WITHOUT_BODY.contains(path)) {
-                    operation.addParametersItem(confirm());
-                }
-                operation.getResponses().forEach((status, response) -> {
-                    if (status.startsWith("2")) {
-                        describe(response, components);
+        document.getPaths()
+                .forEach((path, item) -> item.readOperationsMap().forEach((method, operation) -> {
+                    if (method != PathItem.HttpMethod.GET) {
+                        if (operation.getRequestBody() != null || ASKING_WITHOUT_BODY.contains(path)) {
+                            operation.addParametersItem(confirm());
+                        }
+                        operation.getResponses().forEach((status, response) -> {
+                            if (status.startsWith("2")) {
+                                describe(response, components);
+                            }
+                        });
                     }
-                });
-            }
-        }));
+                }));
     }
 
     private static Parameter confirm() {

@@ -58,8 +58,7 @@ public class AsOfReader {
 
     private void readAdmitted(Instant at, Runnable work) {
         reading.executeWithoutResult(status -> {
-            jdbc.sql(
-                            """
+            jdbc.sql("""
                             SELECT set_config('hito.at', ?, true), set_config('search_path', 'hito_past, ' || current_setting('search_path'), true)
                             """)
                     .param(at.toString())

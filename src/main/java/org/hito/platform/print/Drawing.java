@@ -23,7 +23,11 @@ public record Drawing(double width, double height, String description, List<Grou
      * @param link where it leads on a page, or null
      * @param faded whether a page shows it in the background
      */
-    public record Group(List<Shape> shapes, List<Label> labels, @Nullable Link link, boolean faded) {
+    public record Group(
+            List<Shape> shapes,
+            List<Label> labels,
+            @Nullable Link link,
+            boolean faded) {
 
         public Group(List<Shape> shapes, List<Label> labels) {
             this(shapes, labels, null, false);

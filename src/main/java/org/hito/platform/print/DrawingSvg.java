@@ -8,8 +8,7 @@ import org.springframework.web.util.HtmlUtils;
 /** Writes a drawing as an SVG file on white. It embeds its font, and has no script, link or external resource. */
 public final class DrawingSvg {
 
-    private static final String FILE =
-            """
+    private static final String FILE = """
             <?xml version="1.0" encoding="UTF-8"?>
             <svg xmlns="http://www.w3.org/2000/svg" width="%1$spt" height="%2$spt" viewBox="0 0 %1$s %2$s" role="img" \
             font-family="Figtree, Helvetica, Arial, sans-serif" stroke-linejoin="round">

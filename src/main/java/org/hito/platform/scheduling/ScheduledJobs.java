@@ -56,8 +56,8 @@ final class ScheduledJobs extends ScheduledAnnotationBeanPostProcessor {
                 qualifier);
     }
 
-    private record Job(String name, Runnable work, Lock lock, @Nullable String scheduler)
-            implements SchedulingAwareRunnable {
+    private record Job(
+            String name, Runnable work, Lock lock, @Nullable String scheduler) implements SchedulingAwareRunnable {
 
         @Override
         public void run() {

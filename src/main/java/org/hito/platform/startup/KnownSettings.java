@@ -90,8 +90,10 @@ record KnownSettings(SortedSet<String> names) {
     /** Accepts the spellings that Spring binds: {@code HITO_DATA_DIR} and {@code HITO_DATADIR}. */
     boolean hasVariable(String variable) {
         String given = variable.toUpperCase(Locale.ROOT);
-        return names.stream().anyMatch(it -> Stream.of(variable(base(it)), variable(base(it).replace("-", "")))
-                .anyMatch(known -> given.equals(known) || (it.endsWith(BELOW) && given.startsWith(known + "_"))));
+        return names.stream()
+                .anyMatch(it -> Stream.of(variable(base(it)), variable(base(it).replace("-", "")))
+                        .anyMatch(
+                                known -> given.equals(known) || (it.endsWith(BELOW) && given.startsWith(known + "_"))));
     }
 
     /** Whether the property only groups settings, as {@code hito.backup} does. */

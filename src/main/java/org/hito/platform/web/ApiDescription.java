@@ -38,8 +38,7 @@ class ApiDescription {
 
     private static final String BEARER = "bearer";
 
-    private static final String INTRODUCTION =
-            """
+    private static final String INTRODUCTION = """
             Hito manages cluster initiatives from registration to operation.
 
             - **Authentication:** create a token with `POST /api/tokens` and send it as a bearer token.

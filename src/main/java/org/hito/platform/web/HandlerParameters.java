@@ -37,9 +37,11 @@ public final class HandlerParameters {
     static Set<String> declaredBy(HandlerMethod handler) {
         return handler.getBean() instanceof Declared generated
                 ? generated.queryParameters()
-                : BY_METHOD.computeIfAbsent(handler.getMethod(), method -> Stream.of(handler.getMethodParameters())
-                        .flatMap(HandlerParameters::names)
-                        .collect(Collectors.toUnmodifiableSet()));
+                : BY_METHOD.computeIfAbsent(
+                        handler.getMethod(),
+                        method -> Stream.of(handler.getMethodParameters())
+                                .flatMap(HandlerParameters::names)
+                                .collect(Collectors.toUnmodifiableSet()));
     }
 
     /** The names of the handler's {@link Secret} and {@link Verbatim} parameters. */

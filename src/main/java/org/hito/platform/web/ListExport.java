@@ -117,8 +117,9 @@ public final class ListExport<T> {
     }
 
     public Stream<List<@Nullable Object>> cells() {
-        return rows.get().map(row -> columns.values().stream()
-                .<@Nullable Object>map(column -> column.apply(row))
-                .toList());
+        return rows.get()
+                .map(row -> columns.values().stream()
+                        .<@Nullable Object>map(column -> column.apply(row))
+                        .toList());
     }
 }

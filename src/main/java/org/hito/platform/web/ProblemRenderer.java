@@ -218,5 +218,6 @@ public class ProblemRenderer {
     }
 
     /** @param unsent is read before the error dispatch, which has neither the method nor the session of the request */
-    private record StoredProblem(Problem problem, Throwable failure, @Nullable UnsentFormPage unsent) {}
+    private record StoredProblem(
+            Problem problem, Throwable failure, @Nullable UnsentFormPage unsent) {}
 }

@@ -40,10 +40,12 @@ final class RateLimit {
     }
 
     private synchronized Bucket bucket(String caller) {
-        Bucket bucket = buckets.computeIfAbsent(caller, it -> Bucket.builder()
-                .addLimit(limit -> limit.capacity(allowance).refillGreedy(allowance, period))
-                .withCustomTimePrecision(time)
-                .build());
+        Bucket bucket = buckets.computeIfAbsent(
+                caller,
+                it -> Bucket.builder()
+                        .addLimit(limit -> limit.capacity(allowance).refillGreedy(allowance, period))
+                        .withCustomTimePrecision(time)
+                        .build());
         if (buckets.size() > MAX_CALLERS) {
             buckets.remove(buckets.keySet().iterator().next());
         }

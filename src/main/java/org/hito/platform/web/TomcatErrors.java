@@ -30,8 +30,7 @@ import tools.jackson.databind.json.JsonMapper;
 @Order(Ordered.LOWEST_PRECEDENCE)
 class TomcatErrors implements WebServerFactoryCustomizer<ConfigurableTomcatWebServerFactory> {
 
-    private static final String PAGE =
-            """
+    private static final String PAGE = """
             <!DOCTYPE html>
             <html lang="%s"><head><meta charset="utf-8"><meta name="viewport" content="width=device-width, initial-scale=1">
             <meta name="color-scheme" content="light dark"><title>%s · Hito</title><link rel="stylesheet" href="%s"></head>

@@ -61,8 +61,7 @@ class AssessmentRecords implements RecordDeclaration {
                                 List.of(PROJECT),
                                 List.of("gate", SHA256, "assessedAt", Comparison.NUMBER),
                                 Match.NUMBERED,
-                                of(
-                                        """
+                                of("""
                                         SELECT a.project, p.initiative, a.gate, encode(sha256(convert_to(a.finding, 'UTF8')), 'hex') AS sha256,
                                           a.at AS "assessedAt", a.number
                                         FROM project_assessment a JOIN project p ON p.id = a.project ORDER BY a.project, a.number
@@ -74,8 +73,7 @@ class AssessmentRecords implements RecordDeclaration {
                         List.of(PROJECT),
                         List.of("flags"),
                         Match.COPY,
-                        of(
-                                """
+                        of("""
                                 SELECT id AS project, initiative,
                                   (SELECT jsonb_agg(f.rule ORDER BY f.position) FROM project_flag f WHERE f.project = p.id) AS "flags:json"
                                 FROM project p
@@ -87,8 +85,7 @@ class AssessmentRecords implements RecordDeclaration {
                                 List.of(PROJECT),
                                 List.of(REASONS),
                                 Match.COPY,
-                                of(
-                                        """
+                                of("""
                                         SELECT id AS project, initiative, (SELECT coalesce(jsonb_agg(f.reason ORDER BY f.position), '[]')
                                           FROM project_flag f WHERE f.project = p.id) AS "flagReasons:json"
                                         FROM project p
@@ -103,8 +100,7 @@ class AssessmentRecords implements RecordDeclaration {
                                 List.of(PROJECT),
                                 List.of(ANSWERS),
                                 Match.COPY,
-                                of(
-                                        """
+                                of("""
                                 SELECT id AS project, initiative, (SELECT jsonb_agg(f.answer ORDER BY f.position) FROM project_flag f
                                   WHERE f.project = p.id AND f.answer IS NOT NULL) AS "answers:json"
                                 FROM project p

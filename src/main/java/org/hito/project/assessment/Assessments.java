@@ -30,8 +30,7 @@ public class Assessments {
     public StoredAssessment store(UUID project, Assessment found) {
         Instant now = clock.instant();
         String content = json.writeValueAsString(found);
-        jdbc.sql(
-                        """
+        jdbc.sql("""
                         INSERT INTO project_assessment (project, number, gate, finding, at)
                         SELECT :project, count(*) + 1, :gate, :finding, :at FROM project_assessment WHERE project = :project
                         """)

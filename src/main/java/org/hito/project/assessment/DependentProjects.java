@@ -22,8 +22,7 @@ class DependentProjects implements InitiativeDependents {
 
     @Override
     public List<Dependent> of(UUID initiative) {
-        return jdbc.sql(
-                        """
+        return jdbc.sql("""
                         SELECT 'project' AS type, p.id, p.name AS title, '/projects/' || p.id AS path FROM project p
                         WHERE p.initiative = ? AND EXISTS (SELECT 1 FROM project_decision d WHERE d.project = p.id)
                         ORDER BY title, p.id LIMIT ?

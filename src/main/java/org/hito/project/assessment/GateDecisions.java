@@ -61,8 +61,7 @@ public class GateDecisions {
     /** Stores a decision. The caller has the initiative's lock. */
     public void store(UUID project, GateDecision decision, GateBasis basis) {
         List<String> warnings = basis.storedWarnings();
-        jdbc.sql(
-                        """
+        jdbc.sql("""
                         INSERT INTO project_decision
                           (project, number, gate, outcome, grounds, held_until, decided_by, rule, item, released, at, before_gate,
                            facts, warnings, assessment)

@@ -62,7 +62,11 @@ public record GateFacts(
 
     /** @param measured null until the results are reported */
     @Schema(name = "GateResultFact")
-    public record Result(String indicator, BigDecimal baseline, BigDecimal target, @Nullable BigDecimal measured) {
+    public record Result(
+            String indicator,
+            BigDecimal baseline,
+            BigDecimal target,
+            @Nullable BigDecimal measured) {
 
         public Result {
             baseline = NormalisedNumbers.number(baseline);

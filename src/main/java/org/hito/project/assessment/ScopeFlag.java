@@ -9,7 +9,8 @@ import org.jspecify.annotations.Nullable;
  * @param reason the constant in its message key, {@code reason.scope-of-direction.<REASON>}
  * @param answer the director's answer, or null if there is none yet
  */
-public record ScopeFlag(String rule, String reason, @Nullable String answer) {
+public record ScopeFlag(
+        String rule, String reason, @Nullable String answer) {
 
     public String key() {
         return "reason." + ScopeRules.DECISION + "." + reason;

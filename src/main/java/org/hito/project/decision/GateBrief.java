@@ -11,7 +11,10 @@ import org.jspecify.annotations.Nullable;
  * @param facts empty for a decision from before Hito stored them
  * @param ratings empty if the project had not reached the gate
  */
-public record GateBrief(List<GateFactTexts.Fact> facts, List<GateFactTexts.Rating> ratings, @Nullable Integer score) {
+public record GateBrief(
+        List<GateFactTexts.Fact> facts,
+        List<GateFactTexts.Rating> ratings,
+        @Nullable Integer score) {
 
     public List<String> warnings() {
         return ratings.stream().flatMap(it -> Stream.ofNullable(it.warning())).toList();

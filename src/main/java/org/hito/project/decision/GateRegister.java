@@ -24,14 +24,12 @@ public class GateRegister {
     public record Key(UUID project, int number) {}
 
     /** Decisions from before Hito stored the number had the latest assessment of their gate. */
-    private static final String ASSESSMENT =
-            """
+    private static final String ASSESSMENT = """
             CASE WHEN NOT d.before_gate THEN (
               SELECT a.finding FROM project_assessment a WHERE a.project = d.project AND a.gate = d.gate
                 AND coalesce(a.number = d.assessment, a.at <= d.at) ORDER BY a.number DESC LIMIT 1) END""";
 
-    private static final String SELECT =
-            """
+    private static final String SELECT = """
             SELECT CAST(md5(d.project || ':' || d.number) AS uuid) AS id, d.*,
               p.name, p.reference, p.initiative, coalesce(cardinality(d.warnings), 0) AS warning_count,
               (SELECT i.name FROM initiative_view i WHERE i.id = p.initiative) AS initiative_name,
@@ -39,8 +37,7 @@ public class GateRegister {
               (SELECT v.id FROM council_round_view v WHERE v.item = d.item ORDER BY v.number DESC LIMIT 1) AS round,
               %s AS finding
             FROM project_decision d JOIN project p ON p.id = d.project
-            """
-                    .formatted(ASSESSMENT);
+            """.formatted(ASSESSMENT);
 
     /** The score of a listed row {@code r}. It is not read as JSON, so that one damaged assessment cannot break the list. */
     public static final String SCORE =
@@ -61,7 +58,8 @@ public class GateRegister {
     }
 
     /** A null component does not filter. */
-    public record Filter(@Nullable UUID initiative, @Nullable UUID project) {
+    public record Filter(
+            @Nullable UUID initiative, @Nullable UUID project) {
 
         public static final Filter ALL = new Filter(null, null);
     }

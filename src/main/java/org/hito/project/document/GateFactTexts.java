@@ -20,7 +20,12 @@ public class GateFactTexts {
     public record Fact(String label, String value) {}
 
     /** @param warning null if the records do not contradict the rating */
-    public record Rating(String criterion, String rating, int points, int weight, @Nullable String warning) {}
+    public record Rating(
+            String criterion,
+            String rating,
+            int points,
+            int weight,
+            @Nullable String warning) {}
 
     private final ProjectTexts texts;
     private final Amounts amounts;

@@ -47,12 +47,11 @@ public record GateProgress(List<GateStep> legs) {
     }
 
     private static GateStep leg(Gate gate, Place place, ProjectStatus status, List<ProjectView.Decision> here) {
-        String shown =
-                switch (place) {
-                    case PASSED -> GateOutcome.GO.name();
-                    case HERE -> status.name();
-                    case AHEAD -> "PENDING";
-                };
+        String shown = switch (place) {
+            case PASSED -> GateOutcome.GO.name();
+            case HERE -> status.name();
+            case AHEAD -> "PENDING";
+        };
         return new GateStep(gate, place, shown, here.isEmpty() ? null : here.get(here.size() - 1), here.size());
     }
 

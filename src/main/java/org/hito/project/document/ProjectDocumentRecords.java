@@ -46,18 +46,13 @@ class ProjectDocumentRecords implements RecordDeclaration {
         return List.of(RecordType.of("project-sheet", "project_sheet")
                 .comparedAs("dossier")
                 .retainedAs(DECISIONS)
-                .files(
-                        PageFiles.onPage(
-                                "/projects/{id}/sheets/{number}",
-                                """
+                .files(PageFiles.onPage("/projects/{id}/sheets/{number}", """
                                 SELECT content FROM project_sheet WHERE project = CAST(:id AS uuid) AND number = CAST(:number AS integer)
                                 """))
                 .files(PageFiles.onPage(
                         "/projects/{id}/diagram/{process}/steps/{element}",
                         "SELECT data FROM inbox_entry WHERE business_key = :id AND element = :element"))
-                .files(
-                        PageFiles.places(
-                                """
+                .files(PageFiles.places("""
                                 SELECT 2, '/projects/' || p.id || '/documents', e.data
                                 FROM project p JOIN inbox_entry e ON e.business_key = p.id::text WHERE p.initiative = :id
                                 """))
@@ -87,8 +82,9 @@ class ProjectDocumentRecords implements RecordDeclaration {
                         ? Map.entry("request", String.valueOf(it.request()))
                         : Map.entry("item", it.item().toString()))
                 .map(entry -> new DisplayedRecords(
-                        AuditStream.initiative(project.initiative()), Set.of("dossier"), it -> entry.getValue()
-                                .equals(it.ids().get(entry.getKey()))));
+                        AuditStream.initiative(project.initiative()),
+                        Set.of("dossier"),
+                        it -> entry.getValue().equals(it.ids().get(entry.getKey()))));
     }
 
     private DisplayedRecords files(Project project) {

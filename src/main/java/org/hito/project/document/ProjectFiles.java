@@ -61,19 +61,25 @@ class ProjectFiles {
 
     private Map<String, String> uses(Project project) {
         Map<String, String> uses = ofFormsAndPledges(project);
-        spendings.all(project.id()).forEach(it -> it.evidence()
-                .forEach(file -> uses.putIfAbsent(file, projectTexts.text("project.document.spent", it.concept()))));
-        contributions.ofProject(project.id()).forEach(given -> contributions
-                .movements(given.id())
-                .forEach(it -> it.evidence().forEach(file -> uses.putIfAbsent(file, use(given)))));
+        spendings
+                .all(project.id())
+                .forEach(it -> it.evidence()
+                        .forEach(file ->
+                                uses.putIfAbsent(file, projectTexts.text("project.document.spent", it.concept()))));
+        contributions
+                .ofProject(project.id())
+                .forEach(given -> contributions
+                        .movements(given.id())
+                        .forEach(it -> it.evidence().forEach(file -> uses.putIfAbsent(file, use(given)))));
         return uses;
     }
 
     private Map<String, String> ofFormsAndPledges(Project project) {
         Map<String, String> uses = new LinkedHashMap<>();
         entries.about(project.id().toString()).forEach(it -> submitted(it, uses));
-        contributions.ofProject(project.id()).forEach(given -> given.evidence()
-                .forEach(file -> uses.putIfAbsent(file, use(given))));
+        contributions
+                .ofProject(project.id())
+                .forEach(given -> given.evidence().forEach(file -> uses.putIfAbsent(file, use(given))));
         return uses;
     }
 

@@ -96,7 +96,9 @@ public record ProjectView(
         @Nullable Decider decider,
         @Nullable List<String> may,
         @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable EarlierGates earlierGates,
-        @JsonInclude(JsonInclude.Include.NON_EMPTY) @Nullable List<DoneStep> steps) {
+
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) @Nullable
+        List<DoneStep> steps) {
 
     /** Returns the names of the gate deciders. On a sheet, and once the project has ended, returns the director's name. */
     public List<String> deciders() {

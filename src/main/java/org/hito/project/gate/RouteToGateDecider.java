@@ -37,7 +37,8 @@ public class RouteToGateDecider {
      * @param item the matter put to the council, or null
      * @param request the consultation sent to the advisers, or null
      */
-    public record Routing(Decider decider, @Nullable UUID item, @Nullable UUID request) {
+    public record Routing(
+            Decider decider, @Nullable UUID item, @Nullable UUID request) {
 
         static final Routing NOBODY = new Routing(Decider.DIRECTOR, null, null);
     }

@@ -103,12 +103,11 @@ public class ImportedProjects {
         List<BudgetPart> parts = new ArrayList<>();
         EarlierGates earlier = it.earlier();
         if (earlier != null && it.released().signum() > 0) {
-            BudgetPart.Purpose purpose =
-                    switch (earlier.gate()) {
-                        case G0 -> BudgetPart.Purpose.SCREENING;
-                        case G1 -> BudgetPart.Purpose.FORMULATION;
-                        case G2, G3, G4 -> BudgetPart.Purpose.EXECUTION;
-                    };
+            BudgetPart.Purpose purpose = switch (earlier.gate()) {
+                case G0 -> BudgetPart.Purpose.SCREENING;
+                case G1 -> BudgetPart.Purpose.FORMULATION;
+                case G2, G3, G4 -> BudgetPart.Purpose.EXECUTION;
+            };
             parts.add(new BudgetPart(purpose, null, it.released(), begun));
         }
         BigDecimal rest = it.budget().subtract(it.released());

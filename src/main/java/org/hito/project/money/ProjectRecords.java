@@ -70,25 +70,21 @@ class ProjectRecords implements RecordDeclaration {
             "documents");
 
     /** The hash of the sheet's content, followed by the stored hash if the two differ. */
-    private static final String FINGERPRINT =
-            """
+    private static final String FINGERPRINT = """
             (SELECT concat_ws(' ', it, nullif(s.sha256, it)) FROM encode(sha256(convert_to(s.content, 'UTF8')), 'hex') it)""";
 
     /** The position in the audit log of the entry that sent a sheet to a council or to advisers. */
-    private static final String SHEET_ENTRY =
-            """
+    private static final String SHEET_ENTRY = """
             (SELECT min(e.seq) FROM audit_entry e JOIN audit_value v USING (stream, seq)
              WHERE e.stream = 'initiative:' || p.initiative AND e.event IN ('%2$s', '%3$s')
                AND strpos(v.data, CAST(coalesce(%1$s.item, %1$s.request) AS text)) > 0)""";
 
     /** The sheet's number if it contradicts the order of those entries. No entry has the number, so it appears as a mismatch. */
-    private static final String OTHER_NUMBER =
-            """
+    private static final String OTHER_NUMBER = """
             CASE WHEN s.number <> (SELECT count(*) FROM project_sheet o WHERE o.project = s.project
               AND (o.id = s.id OR coalesce((%s, o.number) < (%s, s.number), o.number < s.number)))
             THEN s.number END AS number,
-            """
-                    .formatted(sheetEntry("o"), sheetEntry("s"));
+            """.formatted(sheetEntry("o"), sheetEntry("s"));
 
     /** Likewise the sheet's council, if it differs from the matter's. The matter's own audit entry has the council. */
     private static final String OTHER_BODY =
@@ -126,8 +122,7 @@ class ProjectRecords implements RecordDeclaration {
      * The projects' copies of their contributions' expenses, with an empty row in place of a missing copy. A corrected pledge may
      * have been in kind when it was spent, and then has no copies.
      */
-    private static final String COPIED_EXPENSES =
-            """
+    private static final String COPIED_EXPENSES = """
             SELECT id, project, contribution, amount, spent_on, concept, payee, contract_number, invoice_number, budget_line,
               purpose, evidence, recorded_by, recorded_at, action
             FROM project_spending WHERE contribution IS NOT NULL
@@ -138,8 +133,7 @@ class ProjectRecords implements RecordDeclaration {
               AND c.in_kind IS NULL AND c.currency = '%s'
               AND NOT EXISTS (SELECT 1 FROM project_spending s WHERE s.id = m.id)
               AND NOT EXISTS (SELECT 1 FROM contribution_change h WHERE h.contribution = c.id AND h.kind = 'CORRECTED')
-            """
-                    .formatted(Spendings.CURRENCY);
+            """.formatted(Spendings.CURRENCY);
 
     private static final List<String> IDEA = List.of("summary", "targetPublic", "intervention", "bottleneck");
 
@@ -232,9 +226,7 @@ class ProjectRecords implements RecordDeclaration {
                         .with(expenseEvents())
                         .with(EXPENSE_VERSIONS)
                         .retainedAs(MONEY)
-                        .files(
-                                PageFiles.places(
-                                        """
+                        .files(PageFiles.places("""
                                 SELECT 1, '/projects/' || p.id, s.evidence
                                 FROM project p JOIN project_spending s ON s.project = p.id WHERE p.initiative = :id
                                 """)),
@@ -347,8 +339,7 @@ class ProjectRecords implements RecordDeclaration {
                                         "assessmentNumber",
                                         NUMBER),
                                 Comparison.Match.NUMBERED,
-                                of(
-                                        """
+                                of("""
                                         SELECT d.project, d.gate, d.outcome AS decision, d.released, d.grounds, d.held_until AS until, d.item,
                                           d.at AS "decidedAt", d.decided_by AS "decidedBy", d.rule AS "gateRule",
                                           d.before_gate AS "beforeGate", p.initiative,
@@ -381,8 +372,7 @@ class ProjectRecords implements RecordDeclaration {
                         List.of(PROJECT, "gate"),
                         List.of("decision"),
                         COPY,
-                        of(
-                                """
+                        of("""
                                 SELECT id AS project, initiative, 'G4' AS gate, CASE status WHEN 'CLOSED' THEN 'GO' END AS decision FROM project
                                 """),
                         (event, decision) -> GO.equals(decision) ? decision : null),
@@ -393,8 +383,7 @@ class ProjectRecords implements RecordDeclaration {
                         List.of(PROJECT),
                         List.of("decision"),
                         COPY,
-                        of(
-                                """
+                        of("""
                                 SELECT id AS project, initiative, CASE status WHEN 'HELD' THEN 'HOLD' WHEN 'KILLED' THEN 'KILL' WHEN 'ACTIVE' THEN 'GO'
                                   WHEN 'CLOSED' THEN 'GO' ELSE status END AS decision
                                 FROM project p WHERE status <> 'ACTIVE' OR EXISTS (SELECT 1 FROM project_decision d WHERE d.project = p.id)
@@ -426,17 +415,9 @@ class ProjectRecords implements RecordDeclaration {
                                 COPY,
                                 of("SELECT id AS project, initiative, name FROM project"))
                         .since("name"),
-                new Comparison(
-                                PROJECT,
-                                DESCRIBED,
-                                List.of(PROJECT),
-                                IDEA,
-                                COPY,
-                                of(
-                                        """
+                new Comparison(PROJECT, DESCRIBED, List.of(PROJECT), IDEA, COPY, of("""
                                         SELECT id AS project, initiative, summary, target_public AS "targetPublic", intervention, bottleneck FROM project
-                                        """),
-                                Reading::unlessErased)
+                                        """), Reading::unlessErased)
                         .since(IDEA.toArray(String[]::new)),
                 new Comparison(
                                 PROJECT,
@@ -444,8 +425,7 @@ class ProjectRecords implements RecordDeclaration {
                                 List.of(PROJECT),
                                 List.of("answers"),
                                 COPY,
-                                of(
-                                        """
+                                of("""
                                         SELECT id AS project, initiative, (SELECT coalesce(jsonb_object_agg(a.key, a.value), '{}')
                                           FROM project_answer a WHERE a.project = p.id) AS "answers:json" FROM project p
                                         """),
@@ -457,8 +437,7 @@ class ProjectRecords implements RecordDeclaration {
                                 List.of(PROJECT),
                                 WORK,
                                 COPY,
-                                of(
-                                        """
+                                of("""
                                         SELECT p.id AS project, p.initiative,
                                           (SELECT coalesce(jsonb_agg(jsonb_build_object('deliverable', d.deliverable, 'owner', d.owner,
                                               'startsOn', d.starts_on, 'dueOn', d.due_on, 'status', d.status, 'progress', d.progress,
@@ -480,14 +459,7 @@ class ProjectRecords implements RecordDeclaration {
                         List.of("reference", "kind"),
                         COPY,
                         of("SELECT id AS project, initiative, reference, kind FROM project")),
-                new Comparison(
-                                PROJECT,
-                                BEGUN,
-                                List.of(PROJECT),
-                                List.of(AUTHOR, "proposedAt", GROUP),
-                                COPY,
-                                of(
-                                        """
+                new Comparison(PROJECT, BEGUN, List.of(PROJECT), List.of(AUTHOR, "proposedAt", GROUP), COPY, of("""
                                         SELECT id AS project, initiative, proposer AS actor, proposed_at AS "proposedAt", working_group AS "workingGroup"
                                         FROM project
                                         """))
@@ -498,8 +470,7 @@ class ProjectRecords implements RecordDeclaration {
                                 List.of(PROJECT),
                                 EARLIER,
                                 COPY,
-                                of(
-                                        """
+                                of("""
                                 SELECT id AS project, initiative, earlier_gate AS "earlierGate", earlier_decided_on AS decided,
                                   earlier_decided_by AS "decidedBy", earlier_minutes AS minutes FROM project
                                 """),
@@ -511,8 +482,7 @@ class ProjectRecords implements RecordDeclaration {
                                 List.of(PROJECT),
                                 List.of("promised"),
                                 COPY,
-                                of(
-                                        """
+                                of("""
                                         SELECT p.id AS project, p.initiative, (SELECT coalesce(jsonb_agg(jsonb_build_object(
                                             'contributor', c.contributor, 'kind', c.kind, 'amount', c.amount, 'description', c.description,
                                             'inKind', CASE c.form WHEN 'IN_KIND' THEN true WHEN 'CASH' THEN false END) ORDER BY c.position), '[]')
@@ -545,8 +515,7 @@ class ProjectRecords implements RecordDeclaration {
                                 List.of(PROJECT),
                                 List.of("total", "parts", ProjectAuditWriter.RELEASED_AT),
                                 LAST,
-                                of(
-                                        """
+                                of("""
                                         SELECT p.id AS project, p.initiative,
                                           (SELECT coalesce(sum(b.amount), 0) FROM project_part b WHERE b.project = p.id) AS total,
                                           (SELECT coalesce(jsonb_agg(jsonb_build_object('purpose', b.purpose, 'label', b.label,
@@ -555,8 +524,7 @@ class ProjectRecords implements RecordDeclaration {
                                           (SELECT coalesce(jsonb_agg(b.released_at ORDER BY b.position), '[]')
                                             FROM project_part b WHERE b.project = p.id AND b.released_at IS NOT NULL) AS "releasedAt:json"
                                         FROM project p
-                                        """,
-                                        AuditedRows.moments(ProjectAuditWriter.RELEASED_AT)))
+                                        """, AuditedRows.moments(ProjectAuditWriter.RELEASED_AT)))
                         .since("parts", ProjectAuditWriter.RELEASED_AT));
     }
 

@@ -13,7 +13,11 @@ import org.springframework.data.relational.core.mapping.Table;
  * @param releasedAt null until a gate releases it
  */
 @Table("project_part")
-public record BudgetPart(Purpose purpose, @Nullable String label, BigDecimal amount, @Nullable Instant releasedAt) {
+public record BudgetPart(
+        Purpose purpose,
+        @Nullable String label,
+        BigDecimal amount,
+        @Nullable Instant releasedAt) {
 
     /** The stage that a part pays for. */
     public enum Purpose {

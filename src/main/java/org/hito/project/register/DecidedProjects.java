@@ -29,12 +29,14 @@ public class DecidedProjects {
         tasks.projectsInPerson(ProjectModels.GATE, person)
                 .forEach(it -> (it.withdrawn() ? withdrawn : decided).add(it.project()));
         if (!withdrawn.isEmpty()) {
-            decided.addAll(RequestCache.read(new CancelledBy(person), () -> jdbc.sql(
-                            "SELECT project FROM project_decision WHERE project = ANY (?) AND decided_by = ? AND outcome = 'KILL'")
-                    .param(withdrawn.toArray(UUID[]::new))
-                    .param(person)
-                    .query(UUID.class)
-                    .set()));
+            decided.addAll(RequestCache.read(
+                    new CancelledBy(person),
+                    () -> jdbc.sql(
+                                    "SELECT project FROM project_decision WHERE project = ANY (?) AND decided_by = ? AND outcome = 'KILL'")
+                            .param(withdrawn.toArray(UUID[]::new))
+                            .param(person)
+                            .query(UUID.class)
+                            .set()));
         }
         return decided;
     }

@@ -46,5 +46,6 @@ public record Deliverable(
     }
 
     /** The progress reported for a deliverable at the end of a cycle. */
-    public record Progress(Status status, int progress, @Nullable String deviation) {}
+    public record Progress(
+            Status status, int progress, @Nullable String deviation) {}
 }

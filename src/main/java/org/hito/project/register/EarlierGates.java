@@ -10,4 +10,8 @@ import org.jspecify.annotations.Nullable;
  * @param decidedBy who decided at that gate, as free text
  * @param minutes the document that records the decision, or null
  */
-public record EarlierGates(Gate gate, LocalDate decidedOn, String decidedBy, @Nullable String minutes) {}
+public record EarlierGates(
+        Gate gate,
+        LocalDate decidedOn,
+        String decidedBy,
+        @Nullable String minutes) {}

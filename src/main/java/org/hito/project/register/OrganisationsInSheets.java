@@ -22,12 +22,10 @@ class OrganisationsInSheets implements OrganisationUses {
 
     @Override
     public List<Dependent> of(UUID organisation, String[] terms, UUID[] initiatives) {
-        return jdbc.sql(
-                        """
+        return jdbc.sql("""
                         SELECT p.id, p.name FROM project p WHERE p.initiative = ANY (:initiatives)
                           AND EXISTS (SELECT 1 FROM project_sheet s WHERE s.project = p.id AND %s) ORDER BY p.name, p.id
-                        """
-                                .formatted(IN_CONTENT))
+                        """.formatted(IN_CONTENT))
                 .param("initiatives", initiatives)
                 .param("terms", terms)
                 .query((row, n) -> new Dependent(

@@ -155,16 +155,14 @@ public class ProjectAccess {
      * such as administrators. Groups and gates are wrapped in subqueries, because the PostgreSQL planner would otherwise
      * estimate each of thousands of ids separately.
      */
-    static final String SEEN =
-            """
+    static final String SEEN = """
             (:any AND (:all OR EXISTS (SELECT 1 FROM %s t WHERE t.initiative = p.initiative AND t.person = :person)
               OR cardinality(:groups) > 0 AND p.working_group IN (SELECT unnest(CAST((SELECT :groups) AS uuid[])))
               OR cardinality(:decided) > 0 AND p.id IN (SELECT unnest(CAST((SELECT :decided) AS uuid[])))
               OR (p.id IN (SELECT b.project FROM project_sheet b WHERE b.body = ANY (:bodies)) AND NOT EXISTS (
                 SELECT 1 FROM project_sheet b JOIN council_item_view i ON i.id = b.item
                 WHERE b.project = p.id AND b.body = ANY (:bodies) AND %s))) AND %s)
-            """
-                    .formatted(Team.TODAY, ItemVisibilitySql.RECUSED, Exclusion.listed("p.initiative"));
+            """.formatted(Team.TODAY, ItemVisibilitySql.RECUSED, Exclusion.listed("p.initiative"));
 
     /** The SQL condition that the current user sees the work of {@code project p}. {@link #bindWork} sets its parameters. */
     public static final String WORK_SEEN = SEEN;

@@ -19,8 +19,7 @@ import org.springframework.stereotype.Component;
 @Component
 class ProjectAggregateReader {
 
-    private static final String READ =
-            """
+    private static final String READ = """
             SELECT p.*,
               (SELECT coalesce(json_agg(json_build_object('purpose', x.purpose, 'label', x.label, 'amount', x.amount,
                   'releasedAt', x.released_at) ORDER BY x.position), '[]')

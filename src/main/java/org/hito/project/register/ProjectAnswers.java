@@ -20,8 +20,7 @@ public class ProjectAnswers {
 
     @Transactional(propagation = Propagation.MANDATORY)
     public void put(UUID project, Map<String, String> answers) {
-        jdbc.sql(
-                        """
+        jdbc.sql("""
                         INSERT INTO project_answer (project, key, value)
                         SELECT ?::uuid, * FROM unnest(?::text[], ?::text[])
                         ON CONFLICT (project, key) DO UPDATE SET value = excluded.value

@@ -34,20 +34,17 @@ import org.springframework.stereotype.Component;
 public class ProjectList {
 
     /** Must match the expression of the index that the board's columns use. */
-    private static final String STAGE =
-            """
+    private static final String STAGE = """
             (CASE WHEN p.status = 'CLOSED' THEN 'CLOSED' WHEN p.gate = 'G0' THEN 'IDEA'
               WHEN p.gate = 'G1' THEN 'SCREENING' WHEN p.gate = 'G2' THEN 'FORMULATION' ELSE 'EXECUTION' END)""";
 
-    public static final String SELECT =
-            """
+    public static final String SELECT = """
             SELECT p.*, i.name AS initiative_name, %s AS stage,
               (SELECT coalesce(sum(amount), 0) FROM project_part b WHERE b.project = p.id) AS total,
               (SELECT coalesce(sum(amount), 0) FROM project_part b WHERE b.project = p.id AND b.released_at IS NOT NULL) AS released,
               %s AS spent
             FROM project p JOIN initiative_view i ON i.id = p.initiative
-            """
-                    .formatted(STAGE, Spendings.totalQuery("p.id"));
+            """.formatted(STAGE, Spendings.totalQuery("p.id"));
 
     private static final String NEWEST = " ORDER BY p.proposed_at DESC, p.id DESC";
 

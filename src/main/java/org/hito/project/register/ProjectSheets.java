@@ -52,8 +52,7 @@ public class ProjectSheets implements FrozenDocuments, FrozenFileReferences {
 
     @Override
     public Set<String> there(Collection<String> paths) {
-        return jdbc.sql(
-                        """
+        return jdbc.sql("""
                         SELECT path FROM (SELECT '/projects/' || project || '/sheets/' || number AS path FROM project_sheet) it
                         WHERE path = ANY (?)
                         """)
@@ -76,7 +75,8 @@ public class ProjectSheets implements FrozenDocuments, FrozenFileReferences {
     /** Oldest first. */
     public List<ProjectSheet> of(UUID project) {
         return RequestCache.read(
-                new Of(project), () -> jdbc.sql("SELECT * FROM project_sheet WHERE project = ? ORDER BY number")
+                new Of(project),
+                () -> jdbc.sql("SELECT * FROM project_sheet WHERE project = ? ORDER BY number")
                         .param(project)
                         .query(ROW)
                         .list());
@@ -125,8 +125,7 @@ public class ProjectSheets implements FrozenDocuments, FrozenFileReferences {
     public List<ProjectSheet> submittedTo(UUID initiative, Collection<UUID> bodies) {
         return bodies.isEmpty()
                 ? List.of()
-                : jdbc.sql(
-                                """
+                : jdbc.sql("""
                                 SELECT s.* FROM project_sheet s JOIN project p ON p.id = s.project
                                 WHERE p.initiative = ? AND s.body = ANY (?) ORDER BY s.at
                                 """)
@@ -136,8 +135,7 @@ public class ProjectSheets implements FrozenDocuments, FrozenFileReferences {
     }
 
     public void freeze(ProjectSheet sheet) {
-        jdbc.sql(
-                        """
+        jdbc.sql("""
                         INSERT INTO project_sheet (id, project, gate, number, body, item, request, content, sha256, at)
                         VALUES (:id, :project, :gate, :number, :body, :item, :request, :content, :sha256, :at)
                         """)
@@ -157,8 +155,7 @@ public class ProjectSheets implements FrozenDocuments, FrozenFileReferences {
     /** A sheet lists the files that its body received. */
     @Override
     public boolean contain(DocumentView document, Instant until) {
-        return jdbc.sql(
-                        """
+        return jdbc.sql("""
                         SELECT EXISTS (SELECT 1 FROM project_sheet s JOIN project p ON p.id = s.project
                           WHERE p.initiative = ? AND strpos(s.content, ?) > 0 AND s.at <= ?)
                         """)

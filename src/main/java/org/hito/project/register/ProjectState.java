@@ -13,7 +13,11 @@ import org.jspecify.annotations.Nullable;
  * @param recycled whether a gate sent it back to this stage
  */
 record ProjectState(
-        Gate gate, ProjectStatus status, boolean recycled, @Nullable LocalDate heldUntil, @Nullable Instant endedAt) {
+        Gate gate,
+        ProjectStatus status,
+        boolean recycled,
+        @Nullable LocalDate heldUntil,
+        @Nullable Instant endedAt) {
 
     static final ProjectState BEGINNING = new ProjectState(Gate.G0, ProjectStatus.ACTIVE, false, null, null);
 

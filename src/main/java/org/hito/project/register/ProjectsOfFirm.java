@@ -71,17 +71,13 @@ class ProjectsOfFirm implements OrganisationProfileSource {
     }
 
     private List<Shared> named(String name) {
-        return jdbc.sql(
-                        """
+        return jdbc.sql("""
                         SELECT p.id, p.name, ARRAY(SELECT o.name FROM project_partner o
                           WHERE o.project = p.id AND lower(o.name) <> lower(:name) ORDER BY o.position) AS others, p.proposed_at AS since
                         FROM project p WHERE EXISTS (SELECT 1 FROM project_partner i WHERE i.project = p.id
                           AND length(i.name) = length(:name) AND lower(i.name) = lower(:name))
                         ORDER BY p.proposed_at DESC, p.id
-                        """)
-                .param("name", name)
-                .query(Rows.of(Shared.class))
-                .list();
+                        """).param("name", name).query(Rows.of(Shared.class)).list();
     }
 
     private @Nullable String with(List<String> others) {

@@ -11,4 +11,9 @@ import org.jspecify.annotations.Nullable;
  * @param deliverableDue the earliest due date of its open deliverables; null unless it is in execution and has one
  */
 public record RunningProject(
-        UUID id, UUID initiative, String name, boolean held, boolean stopped, @Nullable LocalDate deliverableDue) {}
+        UUID id,
+        UUID initiative,
+        String name,
+        boolean held,
+        boolean stopped,
+        @Nullable LocalDate deliverableDue) {}

@@ -28,16 +28,14 @@ public class RunningProjects {
     }
 
     private List<RunningProject> load(String column, Collection<UUID> values) {
-        return jdbc.sql(
-                        """
+        return jdbc.sql("""
                         SELECT p.id, p.initiative, p.name, p.status = 'HELD' AS held,
                           (SELECT count(*) > 0 FROM project_stop s WHERE s.project = p.id) AS stopped,
                           (SELECT min(d.due_on) FROM project_deliverable d
                            WHERE d.project = p.id AND d.status = 'IN_PROGRESS' AND p.gate = 'G3') AS deliverable_due
                         FROM project p WHERE p.%s = ANY (?) AND p.status IN ('ACTIVE', 'HELD')
                         ORDER BY p.proposed_at, p.id
-                        """
-                                .formatted(column))
+                        """.formatted(column))
                 .param(values.toArray(UUID[]::new))
                 .query(Rows.of(RunningProject.class))
                 .list();

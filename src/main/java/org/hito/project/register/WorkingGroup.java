@@ -11,7 +11,12 @@ import org.jspecify.annotations.Nullable;
  * @param closedAt when the group stopped taking new projects, or null
  */
 public record WorkingGroup(
-        UUID id, UUID initiative, String theme, String purpose, List<UUID> members, @Nullable Instant closedAt) {
+        UUID id,
+        UUID initiative,
+        String theme,
+        String purpose,
+        List<UUID> members,
+        @Nullable Instant closedAt) {
 
     public boolean open() {
         return closedAt == null;

@@ -25,16 +25,14 @@ public class WorkingGroups implements GroupsOfPerson {
 
     private static final Rows<WorkingGroup> ROW = Rows.of(WorkingGroup.class);
 
-    private static final String GROUPS =
-            """
+    private static final String GROUPS = """
             SELECT g.*, (SELECT array_agg(m.person ORDER BY m.person) FROM project_group_member m
               WHERE m.working_group = g.id) AS members
             FROM project_group g
             """;
 
     /** The memberships that count. That of an administrator or auditor has no effect while they have the role. */
-    private static final String MEMBERSHIPS =
-            """
+    private static final String MEMBERSHIPS = """
             (SELECT * FROM project_group_member m WHERE NOT EXISTS (
               SELECT 1 FROM person_role_view r WHERE r.person = m.person AND r.role IN ('ADMINISTRATOR', 'AUDITOR'))) m
             """;
@@ -52,7 +50,8 @@ public class WorkingGroups implements GroupsOfPerson {
     /** By theme. */
     public List<WorkingGroup> of(UUID initiative) {
         return RequestCache.read(
-                new In(initiative), () -> jdbc.sql(GROUPS + " WHERE g.initiative = ? ORDER BY g.theme, g.id")
+                new In(initiative),
+                () -> jdbc.sql(GROUPS + " WHERE g.initiative = ? ORDER BY g.theme, g.id")
                         .param(initiative)
                         .query(ROW)
                         .list());
@@ -77,7 +76,8 @@ public class WorkingGroups implements GroupsOfPerson {
     @Override
     public List<UUID> groupsOf(UUID person) {
         return asOfReader.now(() -> RequestCache.read(
-                new GroupsOf(person), () -> jdbc.sql("SELECT working_group FROM " + MEMBERSHIPS + " WHERE person = ?")
+                new GroupsOf(person),
+                () -> jdbc.sql("SELECT working_group FROM " + MEMBERSHIPS + " WHERE person = ?")
                         .param(person)
                         .query(UUID.class)
                         .list()));

@@ -60,8 +60,10 @@ record ClusterChapter(ClusterFacts facts, DocumentText text) {
                 .label(text.get("background.figures"))
                 .add(new TableBuilder<>(text, figures)
                         .column("figure", 48, it -> it.text("figure"))
-                        .numbers("value", 28, it -> it.number("value")
-                                .map(value -> text.measure(value, it.text("unit"))))
+                        .numbers(
+                                "value",
+                                28,
+                                it -> it.number("value").map(value -> text.measure(value, it.text("unit"))))
                         .column("year", 9, it -> it.text("year"))
                         .column("source", 26, it -> oneSource ? "" : it.text("source"))
                         .build())
@@ -104,8 +106,11 @@ record ClusterChapter(ClusterFacts facts, DocumentText text) {
                 .add(new TableBuilder<>(text, answers.rows("markets"))
                         .column("market", 20, it -> it.text("market"))
                         .column("product", 27, it -> it.text("productSought"))
-                        .numbers("purchases", 26, it -> it.number("yearlyImports")
-                                .map(amount -> text.money(amount, it.currency("yearlyImports"))))
+                        .numbers(
+                                "purchases",
+                                26,
+                                it -> it.number("yearlyImports")
+                                        .map(amount -> text.money(amount, it.currency("yearlyImports"))))
                         .numbers("growth", 15, it -> it.number("growth").map(text::percent))
                         .column("priority", 12, it -> it.choice("priority"))
                         .detail("requirements", it -> it.text("requirements"))

@@ -30,7 +30,8 @@ public record PublicIndicator(
         boolean changed) {
 
     /** @param source the source of the value; null for a target */
-    public record Value(BigDecimal value, LocalDate on, @Nullable String source) {}
+    public record Value(
+            BigDecimal value, LocalDate on, @Nullable String source) {}
 
     /** Returns null if the indicator has no baseline or no measurement. */
     static @Nullable PublicIndicator of(RatedIndicator read) {

@@ -68,10 +68,12 @@ public class PageVersions {
     }
 
     public PageVersion of(UUID initiative, int number) {
-        return asOfReader.one(PageVersion::preparedAt, () -> of(initiative).stream()
-                .filter(it -> it.number() == number)
-                .findFirst()
-                .orElseThrow(() -> new NotFound(VersionTable.NOT_FOUND)));
+        return asOfReader.one(
+                PageVersion::preparedAt,
+                () -> of(initiative).stream()
+                        .filter(it -> it.number() == number)
+                        .findFirst()
+                        .orElseThrow(() -> new NotFound(VersionTable.NOT_FOUND)));
     }
 
     /** Loads a version for a user who has a task about it, without an access check. */

@@ -81,8 +81,7 @@ class VersionRecords implements RecordDeclaration {
                                 List.of("id"),
                                 List.of("digest", "number", PREPARED_BY, ANSWERS),
                                 Match.LAST,
-                                versions(
-                                        """
+                                versions("""
                                 SELECT id, initiative, number, prepared_by AS "preparedBy",
                                   (SELECT concat_ws(' ', it, nullif(v.digest, it)) FROM encode(sha256(convert_to(v.page, 'UTF8')), 'hex') it) AS digest,
                                   encode(sha256(convert_to(answers, 'UTF8')), 'hex') AS "answersHash"
@@ -95,8 +94,7 @@ class VersionRecords implements RecordDeclaration {
                         List.of("id"),
                         List.of(STATUS),
                         Match.COPY,
-                        versions(
-                                """
+                        versions("""
                                 SELECT id, initiative, CASE WHEN status = 'PREPARED' THEN NULL
                                   WHEN status = 'REPLACED' AND later.public THEN 'PUBLISHED' WHEN status = 'PUBLISHED' AND later.public THEN 'REPLACED'
                                   ELSE status END AS status
@@ -112,8 +110,7 @@ class VersionRecords implements RecordDeclaration {
                                 List.of("id"),
                                 List.of(DECIDED_AT),
                                 Match.COPY,
-                                versions(
-                                        """
+                                versions("""
                                         SELECT id, initiative, decided_at AS "decidedAt" FROM publication_version WHERE status <> 'REPLACED'
                                         """),
                                 (event, at) -> at == null ? UNTOLD : at)
@@ -135,8 +132,7 @@ class VersionRecords implements RecordDeclaration {
                                 List.of(),
                                 List.of("closedAt"),
                                 Match.COPY,
-                                versions(
-                                        """
+                                versions("""
                                         SELECT v.initiative, CASE WHEN v.ended_at BETWEEN i.closed_at AND i.closed_at + interval '1 minute'
                                           THEN i.closed_at ELSE v.ended_at END AS "closedAt"
                                         FROM publication_version v JOIN initiative i ON i.id = v.initiative WHERE v.ended_at IS NOT NULL

@@ -28,8 +28,7 @@ class VersionTable {
     private static final Rows<PageVersion> ROW = Rows.of(PageVersion.class);
     private static final Rows<CacheKey> STANDING = Rows.of(CacheKey.class);
 
-    private static final String PUBLISHED =
-            """
+    private static final String PUBLISHED = """
             SELECT %s FROM publication_version v JOIN initiative_view i ON i.id = v.initiative
             WHERE v.status = 'PUBLISHED' AND i.exclusion IS NULL ORDER BY i.name, i.id
             """;
@@ -111,8 +110,7 @@ class VersionTable {
         jdbc.sql("DELETE FROM publication_version WHERE initiative = ? AND status = 'PREPARED'")
                 .param(initiative)
                 .update();
-        jdbc.sql(
-                        """
+        jdbc.sql("""
                         INSERT INTO publication_version (id, initiative, number, status, page, digest, answers, prepared_by, prepared_at)
                         SELECT :id, :initiative, coalesce(max(number), 0) + 1, 'PREPARED', :page, :digest, :answers, :by, :at
                         FROM publication_version WHERE initiative = :initiative
@@ -136,8 +134,7 @@ class VersionTable {
 
     /** @param by null if no person decided the change */
     void updateStatus(UUID id, VersionStatus status, @Nullable UUID by, Instant at, @Nullable String remark) {
-        jdbc.sql(
-                        """
+        jdbc.sql("""
                         UPDATE publication_version
                         SET status = :status, decided_by = coalesce(:by, decided_by), decided_at = :at, remark = coalesce(:remark, remark)
                         WHERE id = :id

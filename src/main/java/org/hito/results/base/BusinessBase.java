@@ -25,7 +25,10 @@ import org.jspecify.annotations.Nullable;
 public record BusinessBase(
         @Nullable Integer firms,
         @Nullable Integer participating,
-        @Schema(description = "`participating` divided by `firms`, from 0 to 1.") @Nullable BigDecimal share,
+
+        @Schema(description = "`participating` divided by `firms`, from 0 to 1.") @Nullable
+        BigDecimal share,
+
         @Nullable LocalDate asOf,
         @Nullable Integer newFirms,
         @Nullable Integer closedFirms,
@@ -38,7 +41,9 @@ public record BusinessBase(
         List<FirmNotRenewed> participantsNotRenewed,
         @Nullable Integer ciiuRevision,
         List<ImportWarning> warnings,
-        @JsonProperty("import") @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable UUID importId) {
+
+        @JsonProperty("import") @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable
+        UUID importId) {
 
     static BusinessBase withoutExtract(int participants, ClusterScope scope, List<RegisterExtract> extracts) {
         return new BusinessBase(

@@ -31,8 +31,7 @@ public class BusinessBaseCoverage {
         }
     }
 
-    private static final String COUNTS =
-            """
+    private static final String COUNTS = """
             WITH newest AS (
               SELECT DISTINCT ON (initiative) initiative, nits FROM results_extract
               WHERE initiative = ANY (:initiatives) AND NOT withdrawn ORDER BY initiative, as_of DESC, number DESC),

@@ -37,14 +37,12 @@ class CancelledRegistrations implements OrganisationProfileSource {
         if (nit == null) {
             return List.of();
         }
-        return access.bindWithoutSeats(jdbc.sql(
-                        """
+        return access.bindWithoutSeats(jdbc.sql("""
                         SELECT it.as_of FROM results_extract it WHERE it.cancelled @> ARRAY[:nit::bigint]
                         AND it.id = (SELECT n.id FROM results_extract n WHERE n.initiative = it.initiative AND NOT n.withdrawn
                                      ORDER BY n.as_of DESC, n.number DESC LIMIT 1)
                         AND (SELECT %s FROM initiative_view i WHERE i.id = it.initiative) LIMIT 1
-                        """
-                                .formatted(InitiativeAccess.SEEN)))
+                        """.formatted(InitiativeAccess.SEEN)))
                 .param("nit", FirmCounter.number(nit))
                 .query((row, index) -> Message.of(
                                 "base.cancelled.sign", dateFormatter.day(row.getObject(1, LocalDate.class)))

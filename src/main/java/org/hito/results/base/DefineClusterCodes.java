@@ -72,20 +72,18 @@ public class DefineClusterCodes implements FormCommand<Initiative, ClusterScope>
 
     @Override
     public ClusterScope execute(Initiative initiative, FormInput input) {
-        DefineClusterCodesForm form = input.validate(DefineClusterCodesForm.class, answers -> answers.text("codes")
-                .map(it -> errors(it, initiative))
-                .orElse(List.of()));
+        DefineClusterCodesForm form = input.validate(
+                DefineClusterCodesForm.class,
+                answers ->
+                        answers.text("codes").map(it -> errors(it, initiative)).orElse(List.of()));
         ClusterScope scope = new ClusterScope(
                 initiative.id(),
                 String.join(", ", new TreeSet<>(ActivityCodes.split(form.codes()))),
                 Objects.requireNonNullElse(form.chambers(), "").strip());
-        jdbc.sql(
-                        """
+        jdbc.sql("""
                         INSERT INTO results_cluster_scope (id, initiative, codes, chambers) VALUES (:initiative, :initiative, :codes, :chambers)
                         ON CONFLICT (initiative) DO UPDATE SET codes = excluded.codes, chambers = excluded.chambers
-                        """)
-                .paramSource(scope)
-                .update();
+                        """).paramSource(scope).update();
         auditLog.record(BusinessBaseRecords.SCOPE.entry(ResultAuditEvents.CLUSTER_CODES_DEFINED, scope));
         return scope;
     }

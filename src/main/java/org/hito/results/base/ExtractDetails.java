@@ -10,4 +10,5 @@ import org.jspecify.annotations.Nullable;
  * @param source the file's name if it is blank
  * @param ciiuRevision by default the one in the heading of the codes, or else 4
  */
-public record ExtractDetails(@Nullable LocalDate asOf, String source, @Nullable Integer ciiuRevision) {}
+public record ExtractDetails(
+        @Nullable LocalDate asOf, String source, @Nullable Integer ciiuRevision) {}

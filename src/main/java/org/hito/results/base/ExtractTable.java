@@ -20,8 +20,7 @@ import org.springframework.stereotype.Component;
 class ExtractTable {
 
     private static final Rows<RegisterExtract> ROW = Rows.of(RegisterExtract.class);
-    private static final String COLUMNS =
-            """
+    private static final String COLUMNS = """
             id, initiative, number, as_of, source, codes, chambers, chambers_counted, rows_read, rows_without_nit, rows_without_code,
             rows_other_status, firms, participating, compared_with, new_firms, closed_firms, withdrawn, digest,
             not_renewed, ciiu_revision, compared_revision, active_statuses
@@ -58,8 +57,7 @@ class ExtractTable {
     }
 
     Matches match(RegisterExtract extract, Set<Long> nits) {
-        return jdbc.sql(
-                        """
+        return jdbc.sql("""
                         SELECT ARRAY(SELECT unnest(asked) INTERSECT SELECT unnest(nits)) AS active,
                                ARRAY(SELECT unnest(asked) INTERSECT SELECT unnest(lapsed)) AS lapsed, cancelled
                         FROM results_extract, (SELECT ?::bigint[] AS asked) given WHERE id = ?
@@ -74,16 +72,14 @@ class ExtractTable {
     void add(UUID id, CountedExtract extract) {
         ClusterScope scope = extract.scope();
         FirmCounter.Count count = extract.count();
-        RegisterExtract added = jdbc.sql(
-                        """
+        RegisterExtract added = jdbc.sql("""
                         INSERT INTO results_extract (%1$s, nits, cancelled, lapsed)
                         SELECT ?, ?, (SELECT count(*) + 1 FROM results_extract WHERE initiative = ?), ?, ?, ?, ?, ?, ?, ?, ?, ?,
                                cardinality(nits), ?, NULL, NULL, NULL, false, %2$s,
                                cardinality(lapsed), ?, NULL, ?, nits, cancelled, lapsed
                         FROM (SELECT ?::bigint[] AS nits, ?::bigint[] AS cancelled, ?::bigint[] AS lapsed) counted
                         RETURNING %1$s
-                        """
-                                .formatted(COLUMNS, BusinessBaseRecords.DIGEST))
+                        """.formatted(COLUMNS, BusinessBaseRecords.DIGEST))
                 .params(id, scope.initiative(), scope.initiative(), extract.asOf(), extract.source())
                 .params(scope.codes(), scope.chambers(), count.chambers())
                 .params(count.rows(), count.withoutNit(), count.withoutCode(), count.otherStatus())
@@ -125,16 +121,14 @@ class ExtractTable {
         if (previous == null && extract.comparedWith() == null) {
             return;
         }
-        RegisterExtract compared = jdbc.sql(
-                        """
+        RegisterExtract compared = jdbc.sql("""
                         UPDATE results_extract it SET (compared_with, compared_revision, new_firms, closed_firms) = (
                           SELECT p.as_of, coalesce(p.ciiu_revision, ?), it.firms - kept.firms, p.firms - kept.firms
                           FROM results_extract p,
                           LATERAL (SELECT count(*) AS firms FROM (SELECT unnest(p.nits) INTERSECT SELECT unnest(it.nits)) common) kept
                           WHERE p.id = ?::uuid)
                         WHERE it.id = ? RETURNING
-                        """
-                                + COLUMNS)
+                        """ + COLUMNS)
                 .param(ClusterScope.REVISION)
                 .param(previous == null ? null : previous.id())
                 .param(extract.id())

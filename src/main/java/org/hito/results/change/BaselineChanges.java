@@ -33,16 +33,11 @@ public class BaselineChanges {
     private record Pending(UUID indicator) {}
 
     private Optional<BaselineChange> readPending(UUID indicator) {
-        return jdbc.sql(
-                        SELECT
-                                + """
+        return jdbc.sql(SELECT + """
                                 c WHERE c.indicator = ? AND c.status = 'PENDING' AND NOT EXISTS (
                                   SELECT 1 FROM results_indicator i JOIN initiative_view n ON n.id = i.initiative
                                   WHERE i.id = c.indicator AND n.status = 'CLOSED')
-                                """)
-                .param(indicator)
-                .query(ROW)
-                .optional();
+                                """).param(indicator).query(ROW).optional();
     }
 
     /** Whether the council was ever asked about the indicator. */
@@ -59,8 +54,7 @@ public class BaselineChanges {
     }
 
     void add(BaselineChange it, UUID by, Instant now) {
-        jdbc.sql(
-                        """
+        jdbc.sql("""
                         INSERT INTO results_baseline_change (id, indicator, baseline, baseline_on, baseline_source, targets, grounds,
                           item, status, asked_by, asked_at)
                         VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)

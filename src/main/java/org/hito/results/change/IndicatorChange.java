@@ -50,8 +50,9 @@ record IndicatorChange(
 
     /** The targets after the change, by date. */
     List<Target> applyTo(List<Target> targets) {
-        Stream<Target> kept = without(targets, removedTargets).stream().filter(it -> addedTargets.stream()
-                .noneMatch(added -> added.by().equals(it.by())));
+        Stream<Target> kept = without(targets, removedTargets).stream()
+                .filter(it ->
+                        addedTargets.stream().noneMatch(added -> added.by().equals(it.by())));
         return Stream.concat(kept, addedTargets.stream())
                 .sorted(Comparator.comparing(Target::by))
                 .toList();

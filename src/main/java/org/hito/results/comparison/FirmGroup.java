@@ -12,7 +12,8 @@ import org.jspecify.annotations.Nullable;
  * @param change the median percentage change since the previous year, over the firms with both values; null if there are too
  *     few
  */
-public record FirmGroup(int firms, @Nullable BigDecimal median, @Nullable BigDecimal change) {
+public record FirmGroup(
+        int firms, @Nullable BigDecimal median, @Nullable BigDecimal change) {
 
     /** The smallest group whose median is shown. */
     static final int FEWEST = 5;

@@ -14,4 +14,8 @@ import org.jspecify.annotations.Nullable;
  */
 @Schema(name = "DesignedPart")
 public record EvaluationDesignPart(
-        String what, String criteria, String baseline, ResultLevel level, @Nullable String unintended) {}
+        String what,
+        String criteria,
+        String baseline,
+        ResultLevel level,
+        @Nullable String unintended) {}

@@ -53,8 +53,7 @@ public class EvaluationDesigns {
     /** If two users change the same version, the second gets a conflict error. */
     void add(EvaluationDesign it) {
         try {
-            jdbc.sql(
-                            """
+            jdbc.sql("""
                             INSERT INTO results_design (initiative, version, own, cluster, person, at)
                             VALUES (:initiative, :version, :own::jsonb, :cluster::jsonb, :person, :at)
                             """)

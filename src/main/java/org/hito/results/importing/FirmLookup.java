@@ -42,7 +42,8 @@ final class FirmLookup {
     }
 
     private static Optional<String> taxId(ValueCell cell) {
-        return TaxId.read(cell.taxId()).or(() -> TaxId.read(cell.firm())).map(it -> it.taxId()
-                .digits());
+        return TaxId.read(cell.taxId())
+                .or(() -> TaxId.read(cell.firm()))
+                .map(it -> it.taxId().digits());
     }
 }

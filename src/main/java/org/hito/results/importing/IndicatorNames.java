@@ -27,8 +27,10 @@ final class IndicatorNames {
     }
 
     private static void index(Map<String, List<Indicator>> index, Stream<String> keys, Indicator indicator) {
-        keys.filter(it -> !it.isEmpty()).distinct().forEach(key -> index.computeIfAbsent(key, it -> new ArrayList<>())
-                .add(indicator));
+        keys.filter(it -> !it.isEmpty())
+                .distinct()
+                .forEach(key ->
+                        index.computeIfAbsent(key, it -> new ArrayList<>()).add(indicator));
     }
 
     List<Indicator> all() {

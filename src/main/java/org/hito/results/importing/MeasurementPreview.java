@@ -91,8 +91,8 @@ public record MeasurementPreview(Mapping mapping, List<CheckedValue> values, Lis
     /** Errors that differ only in the cell form one group, under the message of the first. */
     public List<ProblemGroup> problems(MessageSource texts, Locale locale) {
         Map<FieldError, String> messages = new HashMap<>();
-        return ProblemGroup.of(
-                values.stream().flatMap(value -> value.errors().stream().map(error -> {
+        return ProblemGroup.of(values.stream()
+                .flatMap(value -> value.errors().stream().map(error -> {
                     Map<String, Object> general = new HashMap<>(error.args());
                     general.remove("actual");
                     MeasurementField field =

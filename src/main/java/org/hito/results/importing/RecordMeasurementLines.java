@@ -51,8 +51,12 @@ public class RecordMeasurementLines
      */
     public record Recorded(
             int recorded,
-            @JsonInclude(JsonInclude.Include.NON_EMPTY) @Nullable List<ImportWarning> warnings,
-            @JsonProperty("import") @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable UUID batch) {}
+
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) @Nullable
+            List<ImportWarning> warnings,
+
+            @JsonProperty("import") @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable
+            UUID batch) {}
 
     private final MeasurementImporter importer;
     private final MeasurementWriter writer;

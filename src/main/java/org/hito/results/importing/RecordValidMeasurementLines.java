@@ -55,7 +55,9 @@ public class RecordValidMeasurementLines
             int recorded,
             String left,
             List<ImportWarning> warnings,
-            @JsonProperty("import") @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable UUID batch) {}
+
+            @JsonProperty("import") @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable
+            UUID batch) {}
 
     private final MeasurementImporter importer;
     private final MeasurementWriter writer;

@@ -44,7 +44,11 @@ final class ValueCells {
 
     /** What a column says about all its values. */
     private record Source(
-            @Nullable Integer column, String series, String caption, @Nullable Cell period, StatedUnit unit) {}
+            @Nullable Integer column,
+            String series,
+            String caption,
+            @Nullable Cell period,
+            StatedUnit unit) {}
 
     private final MappedSheet mapped;
     private final MeasurementHeadings headings;
@@ -117,8 +121,9 @@ final class ValueCells {
     /** Every place for a value, including the gaps, in the order of the file. The amounts are left empty. */
     Stream<ValueCell> places() {
         List<Source> sources = sources();
-        return IntStream.range(0, mapped.sheet().lines().size()).boxed().flatMap(index -> sources.stream()
-                .map(it -> cell(index, it, Cell.EMPTY)));
+        return IntStream.range(0, mapped.sheet().lines().size())
+                .boxed()
+                .flatMap(index -> sources.stream().map(it -> cell(index, it, Cell.EMPTY)));
     }
 
     private List<Source> sources() {

@@ -24,8 +24,7 @@ class IndicatorTable {
 
     static final String INITIATIVE = "SELECT initiative FROM results_indicator WHERE id = :id";
 
-    private static final String SELECT =
-            """
+    private static final String SELECT = """
             SELECT i.*, s.number, s.baseline, s.baseline_on, s.baseline_source, s.begun_at, t.value AS target, t.by_day
             FROM results_indicator i JOIN results_series s ON s.indicator = i.id
               LEFT JOIN results_target t ON t.indicator = s.indicator AND t.series = s.number
@@ -64,12 +63,14 @@ class IndicatorTable {
     }
 
     Optional<Indicator> find(UUID id) {
-        return RequestCache.read(new One(id), () -> jdbc
-                .sql(SELECT + " WHERE i.id = ? ORDER BY s.number, t.by_day, t.position")
-                .param(id)
-                .query(IndicatorTable::read)
-                .stream()
-                .findFirst());
+        return RequestCache.read(
+                new One(id),
+                () -> jdbc
+                        .sql(SELECT + " WHERE i.id = ? ORDER BY s.number, t.by_day, t.position")
+                        .param(id)
+                        .query(IndicatorTable::read)
+                        .stream()
+                        .findFirst());
     }
 
     private record One(UUID id) {}
@@ -81,8 +82,7 @@ class IndicatorTable {
     }
 
     void add(Indicator it) {
-        jdbc.sql(
-                        """
+        jdbc.sql("""
                         INSERT INTO results_indicator (id, initiative, subject, name, area, level, unit, direction, source,
                           responsible, frequency, defined_at)
                         VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)
@@ -141,8 +141,7 @@ class IndicatorTable {
     }
 
     void freeze(UUID indicator, int series, Baseline baseline) {
-        jdbc.sql(
-                        """
+        jdbc.sql("""
                         UPDATE results_series SET baseline = ?, baseline_on = ?, baseline_source = ?
                         WHERE indicator = ? AND number = ?
                         """)

@@ -12,8 +12,7 @@ import org.springframework.stereotype.Component;
 @Component
 public class MeasurementSchedule {
 
-    private static final String REFRESH =
-            """
+    private static final String REFRESH = """
             INSERT INTO results_next_measurement (indicator, due)
             SELECT id, results_measurement_due(id, ?) FROM results_indicator WHERE %s
             ON CONFLICT (indicator) DO UPDATE SET due = excluded.due

@@ -15,7 +15,11 @@ import org.jspecify.annotations.Nullable;
  * @param targets ordered by date
  * @param begunAt when a new baseline started it; null for the first series, which starts with the indicator
  */
-public record Series(int number, @Nullable Baseline baseline, List<Target> targets, @Nullable Instant begunAt) {
+public record Series(
+        int number,
+        @Nullable Baseline baseline,
+        List<Target> targets,
+        @Nullable Instant begunAt) {
 
     public Series(int number, @Nullable Baseline baseline, List<Target> targets) {
         this(number, baseline, targets, null);

@@ -29,16 +29,12 @@ public class FirmValues implements ImportReversal {
 
     /** The last value of each firm and indicator between two days, both included. */
     public List<FirmValue> last(UUID initiative, LocalDate from, LocalDate to) {
-        return jdbc.sql(
-                        """
+        return jdbc.sql("""
                         SELECT DISTINCT ON (v.indicator, v.organisation) v.*, v.on_day AS on
                         FROM results_firm_value v JOIN results_indicator i ON i.id = v.indicator
                         WHERE i.initiative = ? AND v.on_day BETWEEN ? AND ?
                         ORDER BY v.indicator, v.organisation, v.on_day DESC, v.recorded_at DESC, v.id
-                        """)
-                .params(initiative, from, to)
-                .query(ROW)
-                .list();
+                        """).params(initiative, from, to).query(ROW).list();
     }
 
     public boolean exist(UUID indicator) {
@@ -50,15 +46,11 @@ public class FirmValues implements ImportReversal {
 
     /** Returns the years that have values, newest first. */
     public List<Integer> years(UUID initiative) {
-        return jdbc.sql(
-                        """
+        return jdbc.sql("""
                         SELECT DISTINCT extract(year FROM v.on_day)::int AS year
                         FROM results_firm_value v JOIN results_indicator i ON i.id = v.indicator
                         WHERE i.initiative = ? ORDER BY year DESC
-                        """)
-                .param(initiative)
-                .query(Integer.class)
-                .list();
+                        """).param(initiative).query(Integer.class).list();
     }
 
     /** Inserts one batch with one statement. The caller checks the permission and writes the audit entry. */

@@ -33,14 +33,10 @@ public class LateMeasurementTable {
     }
 
     List<UUID> of(UUID initiative) {
-        return jdbc.sql(
-                        """
+        return jdbc.sql("""
                         SELECT l.indicator FROM results_late_measurement l JOIN results_indicator i ON i.id = l.indicator
                         WHERE i.initiative = ? ORDER BY l.indicator
-                        """)
-                .param(initiative)
-                .query(UUID.class)
-                .list();
+                        """).param(initiative).query(UUID.class).list();
     }
 
     /** Returns false if the indicator already has such a task. */

@@ -15,8 +15,7 @@ final class MeasurementLiveTable {
                         "measurements",
                         "results_measurement it JOIN results_indicator i ON i.id = it.indicator",
                         "/indicators/{i.id}")
-                .where(
-                        """
+                .where("""
                         (SELECT m.id = it.id FROM results_measurement m
                          WHERE m.indicator = it.indicator AND m.series = it.series AND m.on_day = it.on_day
                          ORDER BY m.recorded_at DESC, m.id DESC LIMIT 1)

@@ -61,8 +61,7 @@ class MeasurementRegister {
         return registers
                 .corrections(Measurement.TYPE)
                 .ownedBy("(SELECT initiative FROM results_indicator WHERE id = it.indicator)")
-                .titledBy(
-                        """
+                .titledBy("""
                         (SELECT name || ' · ' || it.on_day || ' · ' || trim_scale(it.value) || ' ' || unit
                           FROM results_indicator WHERE id = it.indicator)
                         """)

@@ -23,8 +23,7 @@ public class Measurements {
 
     private static final Rows<Measurement> ROW = Rows.of(Measurement.class);
 
-    private static final String COUNTING =
-            """
+    private static final String COUNTING = """
             SELECT m.* FROM (
               SELECT last.* FROM (
                 SELECT DISTINCT ON (indicator, series, on_day) *, on_day AS on FROM results_measurement
@@ -63,14 +62,10 @@ public class Measurements {
 
     /** Everything recorded for an initiative, including replaced and corrected measurements, the last recorded first. */
     public List<Measurement> history(UUID initiative) {
-        return jdbc.sql(
-                        """
+        return jdbc.sql("""
                         SELECT m.*, m.on_day AS on FROM results_measurement m JOIN results_indicator i ON i.id = m.indicator
                         WHERE i.initiative = ? ORDER BY m.recorded_at DESC, m.id DESC
-                        """)
-                .param(initiative)
-                .query(ROW)
-                .list();
+                        """).param(initiative).query(ROW).list();
     }
 
     /** The measurements of these indicators up to a day, by indicator and oldest first. */
@@ -119,8 +114,7 @@ public class Measurements {
 
     /** Inserts measurements of one indicator with one statement. */
     void addAll(UUID indicator, List<Measurement> batch) {
-        jdbc.sql(
-                        """
+        jdbc.sql("""
                         INSERT INTO results_measurement (id, indicator, series, value, on_day, source, evidence, recorded_by, recorded_at, corrects)
                         VALUES :rows
                         """)

@@ -12,4 +12,8 @@ import org.jspecify.annotations.Nullable;
  * @param source null for the indicator's usual source
  */
 record RecordInitiativeMeasurementForm(
-        UUID indicator, BigDecimal value, LocalDate day, @Nullable String source, @Nullable List<String> evidence) {}
+        UUID indicator,
+        BigDecimal value,
+        LocalDate day,
+        @Nullable String source,
+        @Nullable List<String> evidence) {}

@@ -11,4 +11,8 @@ import org.jspecify.annotations.Nullable;
  * @param corrects the id of the measurement to correct; null or the option "none" for a new one
  */
 public record RecordMeasurementForm(
-        LocalDate day, BigDecimal value, String source, @Nullable List<String> evidence, @Nullable String corrects) {}
+        LocalDate day,
+        BigDecimal value,
+        String source,
+        @Nullable List<String> evidence,
+        @Nullable String corrects) {}

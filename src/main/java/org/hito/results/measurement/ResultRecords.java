@@ -51,8 +51,7 @@ class ResultRecords implements RecordDeclaration {
 
     private static final String MEASUREMENT = "measurement";
 
-    private static final String FILES =
-            """
+    private static final String FILES = """
             SELECT i.id, i.initiative, m.evidence AS files FROM results_indicator i JOIN results_measurement m ON m.indicator = i.id
             """;
 
@@ -135,8 +134,7 @@ class ResultRecords implements RecordDeclaration {
                                 List.of(ID),
                                 List.of(INDICATOR, "unit", "responsible"),
                                 Match.LAST,
-                                of(
-                                        """
+                                of("""
                                         SELECT id, id AS about, initiative, name AS indicator, unit, responsible FROM results_indicator
                                         """))
                         .since("responsible"),
@@ -146,8 +144,7 @@ class ResultRecords implements RecordDeclaration {
                                 List.of(ID),
                                 DEFINED,
                                 Match.COPY,
-                                of(
-                                        """
+                                of("""
                                         SELECT id, id AS about, initiative, subject, area, level, direction, frequency, source AS "valuesFrom",
                                           defined_at AS "definedAt"
                                         FROM results_indicator
@@ -160,8 +157,7 @@ class ResultRecords implements RecordDeclaration {
                         List.of(ID, "item"),
                         List.of("baseline", "day", "source", "grounds", AUTHOR),
                         Match.LAST,
-                        of(
-                                """
+                        of("""
                                 SELECT i.id, i.id AS about, i.initiative, c.item, c.baseline, c.baseline_on AS day, c.baseline_source AS source,
                                   c.grounds, c.asked_by AS actor
                                 FROM results_indicator i JOIN results_baseline_change c ON c.indicator = i.id
@@ -173,8 +169,7 @@ class ResultRecords implements RecordDeclaration {
                                 List.of(ID, "item"),
                                 List.of(PROPOSED_TARGETS, ASKED_AT),
                                 Match.COPY,
-                                of(
-                                        """
+                                of("""
                                         SELECT i.id, i.id AS about, i.initiative, c.item, c.targets AS "proposedTargets:json", c.asked_at AS "askedAt"
                                         FROM results_indicator i JOIN results_baseline_change c ON c.indicator = i.id
                                         """),
@@ -190,22 +185,14 @@ class ResultRecords implements RecordDeclaration {
                         List.of(ID),
                         List.of(STATUS, "baseline", "day"),
                         Match.SOME,
-                        of(
-                                """
+                        of("""
                                 SELECT i.id, i.id AS about, i.initiative, c.status, c.baseline, c.baseline_on AS day
                                 FROM results_indicator i JOIN results_baseline_change c ON c.indicator = i.id WHERE c.status <> 'PENDING'
                                 """),
                         (event, value) -> !event.equals(value)
                                 ? value
                                 : event.equals(ResultAuditEvents.BASELINE_CHANGE_ADOPTED) ? "ADOPTED" : "REFUSED"),
-                new Comparison(
-                        INDICATOR,
-                        BEGUN,
-                        List.of(ID),
-                        List.of("baseline", "day"),
-                        Match.LAST,
-                        of(
-                                """
+                new Comparison(INDICATOR, BEGUN, List.of(ID), List.of("baseline", "day"), Match.LAST, of("""
                                 SELECT i.id, i.id AS about, i.initiative, s.baseline, s.baseline_on AS day
                                 FROM results_indicator i JOIN results_series s ON s.indicator = i.id
                                 WHERE s.number = (SELECT max(l.number) FROM results_series l WHERE l.indicator = i.id)
@@ -217,8 +204,7 @@ class ResultRecords implements RecordDeclaration {
                                 List.of(ID),
                                 List.of(SOURCE),
                                 Match.COPY,
-                                of(
-                                        """
+                                of("""
                                         SELECT i.id, i.id AS about, i.initiative, s.baseline_source AS source
                                         FROM results_indicator i JOIN results_series s ON s.indicator = i.id
                                         WHERE s.number = (SELECT max(l.number) FROM results_series l WHERE l.indicator = i.id)
@@ -236,8 +222,7 @@ class ResultRecords implements RecordDeclaration {
                                 List.of(ID),
                                 List.of("baseline", "day", SOURCE),
                                 Match.SOME,
-                                of(
-                                        """
+                                of("""
                                         SELECT i.id, i.id AS about, i.initiative, s.baseline, s.baseline_on AS day, s.baseline_source AS source
                                         FROM results_indicator i JOIN results_series s ON s.indicator = i.id
                                         WHERE s.number < (SELECT max(l.number) FROM results_series l WHERE l.indicator = i.id)
@@ -253,8 +238,7 @@ class ResultRecords implements RecordDeclaration {
                                 List.of(ID),
                                 List.of(ALL_TARGETS),
                                 Match.COPY,
-                                of(
-                                        """
+                                of("""
                                         SELECT i.id, i.id AS about, i.initiative, (SELECT coalesce(jsonb_agg(
                                             jsonb_build_object('value', t.value, 'by', t.by_day) ORDER BY t.position), '[]')
                                           FROM results_target t WHERE t.indicator = i.id
@@ -278,8 +262,7 @@ class ResultRecords implements RecordDeclaration {
                                 List.of("about", ID),
                                 List.of("value", "day", "source", "documents", AUTHOR),
                                 Match.LAST,
-                                of(
-                                        """
+                                of("""
                                         SELECT m.id, m.indicator AS about, i.initiative, m.value, m.on_day AS day, m.source, m.recorded_by AS actor,
                                           to_jsonb(m.evidence)::text AS "documents:json"
                                         FROM results_measurement m JOIN results_indicator i ON i.id = m.indicator

@@ -33,13 +33,10 @@ class IndicatorLiveTable implements RecordDeclaration {
 
     private LiveTable table() {
         Lookup<RatedIndicator> read = Lookup.byUuid(indicators::latestById);
-        return LiveTable.of(
-                        "indicators",
-                        """
+        return LiveTable.of("indicators", """
                         results_indicator it
                         CROSS JOIN LATERAL (SELECT * FROM results_series WHERE indicator = it.id ORDER BY number DESC LIMIT 1) s
-                        """,
-                        "/indicators/{it.id}")
+                        """, "/indicators/{it.id}")
                 .initiative("it.initiative")
                 .text("name", "it.name")
                 .text("unit", "it.unit")
@@ -53,12 +50,16 @@ class IndicatorLiveTable implements RecordDeclaration {
                 .integer("series", "s.number")
                 .decimal("baseline", "s.baseline")
                 .date("baselineDate", "s.baseline_on")
-                .computed("target", Type.DECIMAL, read, it -> target(it)
-                        .map(Target::value)
-                        .orElse(null))
-                .computed("targetDate", Type.DATE, read, it -> target(it)
-                        .map(Target::by)
-                        .orElse(null))
+                .computed(
+                        "target",
+                        Type.DECIMAL,
+                        read,
+                        it -> target(it).map(Target::value).orElse(null))
+                .computed(
+                        "targetDate",
+                        Type.DATE,
+                        read,
+                        it -> target(it).map(Target::by).orElse(null))
                 .computed(
                         "lastValue",
                         Type.DECIMAL,

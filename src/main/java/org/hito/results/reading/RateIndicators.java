@@ -76,7 +76,8 @@ public class RateIndicators {
      */
     public Map<UUID, List<RatedIndicator>> latest(Collection<UUID> initiatives) {
         return RequestCache.read(
-                new Latest(Set.copyOf(initiatives)), () -> readLatest(indicators.ofAll(initiatives), Map.of())
+                new Latest(Set.copyOf(initiatives)),
+                () -> readLatest(indicators.ofAll(initiatives), Map.of())
                         .collect(groupingBy(it -> it.indicator().initiative())));
     }
 

@@ -21,7 +21,8 @@ import org.jspecify.annotations.Nullable;
  * @param scaled whether trailing commas show the number in thousands or millions
  * @param currency the currency that the format names, or null
  */
-record CellFormat(Kind kind, int digits, boolean scaled, @Nullable NamedCurrency currency) {
+record CellFormat(
+        Kind kind, int digits, boolean scaled, @Nullable NamedCurrency currency) {
 
     static final CellFormat GENERAL = new CellFormat(Kind.NUMBER);
     static final int LONGEST_NUMBER = 100;

@@ -47,12 +47,11 @@ public class SheetStreamer {
         RowCollector rows = new RowCollector(handler, book);
         try {
             byte[] head = firstBytes(file, HEAD);
-            boolean streamed =
-                    switch (FileMagic.valueOf(head)) {
-                        case OOXML -> streamWorkbook(name, file, book, rows);
-                        case UNKNOWN -> streamText(file, head, rows);
-                        default -> false;
-                    };
+            boolean streamed = switch (FileMagic.valueOf(head)) {
+                case OOXML -> streamWorkbook(name, file, book, rows);
+                case UNKNOWN -> streamText(file, head, rows);
+                default -> false;
+            };
             if (streamed) {
                 rows.flush();
             } else {

@@ -374,13 +374,14 @@ public final class MappedSheet {
         boolean local = decimal.assumed() && looksLocal() && !schema.mayHaveThreeDecimals(this, field);
         return Stream.concat(
                 question(Answers.DECIMAL, columns, decimal, local),
-                statedScale(field).stream().map(it -> NotationQuestions.scale(
-                                key(NotationQuestions.SCALE, columns.get(0)),
-                                span(columns),
-                                it,
-                                cells(columns).get(0).text(),
-                                answers)
-                        .inColumns(columns)));
+                statedScale(field).stream()
+                        .map(it -> NotationQuestions.scale(
+                                        key(NotationQuestions.SCALE, columns.get(0)),
+                                        span(columns),
+                                        it,
+                                        cells(columns).get(0).text(),
+                                        answers)
+                                .inColumns(columns)));
     }
 
     private Stream<Question> swappedDates(int column) {

@@ -45,8 +45,9 @@ public enum NamedCurrency {
 
     /** The ISO code of any currency that the text names. */
     public static Optional<String> code(String unit) {
-        return Optional.ofNullable(in(unit)).map(Enum::name).or(() -> Stream.of(unit.split("\\P{L}+"))
-                .filter(CODES::contains)
-                .findFirst());
+        return Optional.ofNullable(in(unit))
+                .map(Enum::name)
+                .or(() ->
+                        Stream.of(unit.split("\\P{L}+")).filter(CODES::contains).findFirst());
     }
 }

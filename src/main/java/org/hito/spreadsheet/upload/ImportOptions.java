@@ -16,18 +16,25 @@ import org.jspecify.annotations.Nullable;
 
 /** The optional parameters that the API of every importer takes. */
 public record ImportOptions(
-        @Parameter(description = "The decimal sign of numbers that are written as text") @Nullable DecimalSign decimal,
+        @Parameter(description = "The decimal sign of numbers that are written as text") @Nullable
+        DecimalSign decimal,
+
         @Parameter(description = "The order of day and month in dates that are written as text") @Nullable
-                DateOrder dateOrder,
-        @Parameter(description = "What the number in a period such as 2025-2 counts") @Nullable PeriodKind periodKind,
-        @Parameter(description = "The sheet to read, by name or by position from 1") @Nullable String sheet,
+        DateOrder dateOrder,
+
+        @Parameter(description = "What the number in a period such as 2025-2 counts") @Nullable
+        PeriodKind periodKind,
+
+        @Parameter(description = "The sheet to read, by name or by position from 1") @Nullable
+        String sheet,
+
         @Parameter(description = "The number of the first heading row, or 0 if there is none") @Nullable
-                Integer headingRow,
+        Integer headingRow,
+
         @Parameter(
-                        description =
-                                "Answers as key:value, such as decimal.C:POINT or column.D:VALUE. Warnings name the keys")
-                @Nullable
-                List<String> answer) {
+                description = "Answers as key:value, such as decimal.C:POINT or column.D:VALUE. Warnings name the keys")
+        @Nullable
+        List<String> answer) {
 
     private static final Pattern ANSWER = Pattern.compile("([\\w.]+)[:=](\\P{Cntrl}*)");
 

@@ -68,13 +68,13 @@ class RememberedLayouts {
     }
 
     private void remember(Importer importer, Mapping mapping) {
-        key(mapping).ifPresent(key -> jdbc.sql(
-                        """
+        key(mapping)
+                .ifPresent(key -> jdbc.sql("""
                         INSERT INTO spreadsheet_layout (person, importer, headings, answers) VALUES (?, ?, ?, ?)
                         ON CONFLICT (person, importer, headings) DO UPDATE SET answers = excluded.answers
                         """)
-                .params(currentUser.person(), importer.name(), key, json.writeValueAsString(layout(mapping)))
-                .update());
+                        .params(currentUser.person(), importer.name(), key, json.writeValueAsString(layout(mapping)))
+                        .update());
     }
 
     private static Answers layout(Mapping mapping) {

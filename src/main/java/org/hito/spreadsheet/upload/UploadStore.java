@@ -80,8 +80,7 @@ public class UploadStore {
     }
 
     Stored get(Importer importer, UUID id) {
-        return jdbc.sql(
-                        """
+        return jdbc.sql("""
                         SELECT scope, answers,
                             (SELECT sum(octet_length(f.content)) FROM spreadsheet_upload_file f WHERE f.upload = u.id) AS bytes
                         FROM spreadsheet_upload u WHERE id = ? AND person = ? AND importer = ?

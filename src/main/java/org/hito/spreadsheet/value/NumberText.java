@@ -13,7 +13,12 @@ import org.hito.form.typed.TypedNumberParser;
 import org.jspecify.annotations.Nullable;
 
 /** The text of a cell, split into the digits of a number and the sign, exponent and unit around them. */
-record NumberText(boolean negative, String prefix, String digits, @Nullable Integer exponent, String suffix) {
+record NumberText(
+        boolean negative,
+        String prefix,
+        String digits,
+        @Nullable Integer exponent,
+        String suffix) {
 
     private static final int MAX_LENGTH = 120;
     private static final Pattern PARENTHESES = Pattern.compile("([^\\d()]*)\\(([^()]*\\d[^()]*)\\)([^\\d()]*)");

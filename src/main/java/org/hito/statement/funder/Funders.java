@@ -45,8 +45,7 @@ public class Funders {
                           SELECT 1 FROM contribution_now c JOIN initiative_view i ON i.id = c.initiative
                           WHERE c.organisation = o.id AND c.withdrawn_at IS NULL AND %s %s) %s
                         ORDER BY o.name_key, o.id LIMIT :rows
-                        """
-                                        .formatted(
+                        """.formatted(
                                                 InitiativeAccess.SEES_ANY,
                                                 InitiativeAccess.SEEN,
                                                 initiative == null ? "" : "AND i.id = :initiative",

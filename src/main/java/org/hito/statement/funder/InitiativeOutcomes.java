@@ -50,8 +50,7 @@ class InitiativeOutcomes {
                 measurements.latest(all.stream().map(Indicator::id).toList(), end);
         MultiValueMap<UUID, IndicatorValue> values = new LinkedMultiValueMap<>();
         all.forEach(it -> values.add(it.initiative(), value(it, latest.get(it.id()))));
-        return jdbc.sql(
-                        """
+        return jdbc.sql("""
                         SELECT i.id, i.name, served.* FROM initiative_view i CROSS JOIN LATERAL (
                           SELECT count(DISTINCT d.organisation) AS firms, count(*) AS deliveries
                           FROM cluster_service_view s JOIN service_delivery_view d ON d.service = s.id

@@ -53,13 +53,11 @@ class StatementSources {
 
     /** File names can be confidential, so only the team and auditors get them. Withdrawn files are left out. */
     List<Evidence> documents(Stream<String> ids) {
-        return access.bindWithoutSeats(jdbc.sql(
-                        """
+        return access.bindWithoutSeats(jdbc.sql("""
                         SELECT id, name, sha256 FROM document_view d
                         WHERE id = ANY (:ids) AND (SELECT %s FROM initiative_view i WHERE i.id = d.initiative)
                           AND d.id NOT IN (SELECT id FROM hito_past.withdrawn_documents) ORDER BY name, id
-                        """
-                                .formatted(InitiativeAccess.SEEN)))
+                        """.formatted(InitiativeAccess.SEEN)))
                 .param("ids", ids.flatMap(it -> Ids.find(it).stream()).toArray(UUID[]::new))
                 .query(Rows.of(Evidence.class))
                 .list();

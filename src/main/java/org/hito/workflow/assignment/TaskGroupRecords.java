@@ -45,10 +45,7 @@ class TaskGroupRecords implements RecordDeclaration {
                 List.of("taskGroup"),
                 List.of("groupKey", "groupName", "members", "groupDeleted"),
                 Comparison.Match.LAST,
-                rows.of(
-                        "/task-groups/{id}",
-                        "id",
-                        """
+                rows.of("/task-groups/{id}", "id", """
                         SELECT id, id AS "taskGroup", key AS "groupKey", name AS "groupName", to_json(members) AS "members:json",
                           deleted AS "groupDeleted" FROM inbox_group
                         """),

@@ -33,7 +33,8 @@ public class TaskGroups {
     /** Sorted by name. */
     public List<TaskGroup> all() {
         return RequestCache.read(
-                new All(), () -> jdbc.sql("SELECT * FROM inbox_group WHERE NOT deleted ORDER BY name, id")
+                new All(),
+                () -> jdbc.sql("SELECT * FROM inbox_group WHERE NOT deleted ORDER BY name, id")
                         .query(Rows.of(TaskGroup.class))
                         .list());
     }
@@ -65,8 +66,7 @@ public class TaskGroups {
 
     private void save(TaskGroup group, String event) {
         boolean deleted = event.equals(WorkflowAuditEvents.TASK_GROUP_DELETED);
-        jdbc.sql(
-                        """
+        jdbc.sql("""
                         INSERT INTO inbox_group (id, key, name, members, deleted) VALUES (?, ?, ?, ?, ?)
                         ON CONFLICT (id) DO UPDATE SET name = excluded.name, members = excluded.members, deleted = excluded.deleted
                         """)

@@ -80,7 +80,9 @@ class AnswerRecords implements RecordDeclaration {
         return Optional.of(RECORD_PAGE.matcher(page))
                 .filter(Matcher::matches)
                 .map(it -> DisplayedRecords.listing(
-                        Set.of(), ANSWER, () -> jdbc.sql("SELECT task FROM inbox_entry WHERE business_key = ?")
+                        Set.of(),
+                        ANSWER,
+                        () -> jdbc.sql("SELECT task FROM inbox_entry WHERE business_key = ?")
                                 .param(it.group(1))
                                 .query((row, n) -> row.getString(1))
                                 .set()));
@@ -96,8 +98,7 @@ class AnswerRecords implements RecordDeclaration {
                                 List.of(TASK),
                                 List.of(FORM, DATA, AUTHOR, SUBMITTED_AT),
                                 Match.EACH,
-                                new Answers(
-                                        """
+                                new Answers("""
                                         SELECT initiative, business_key, task, form, data AS "data:json", author AS actor, at AS "submittedAt"
                                         FROM inbox_entry WHERE grounds IS NULL AND (process <> 'brought-in' OR NOT EXISTS (
                                           SELECT 1 FROM audit_entry a WHERE a.stream = 'initiative:' || initiative AND a.event = 'initiative.brought-in'))
@@ -110,8 +111,7 @@ class AnswerRecords implements RecordDeclaration {
                                 List.of(TASK),
                                 List.of(FORM, GROUNDS, DATA, AUTHOR, SUBMITTED_AT),
                                 Match.EACH,
-                                new Answers(
-                                        """
+                                new Answers("""
                                         SELECT * FROM (SELECT initiative, business_key, task, form, grounds, data, author AS actor, at AS "submittedAt",
                                             lag(data) OVER (PARTITION BY initiative, task ORDER BY at, id) AS before
                                           FROM inbox_entry e

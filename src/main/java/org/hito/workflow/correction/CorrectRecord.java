@@ -40,17 +40,24 @@ public class CorrectRecord
                 Edit<AnnullableRecord> {
 
     /** @param data the fields to change, by the keys of the record's form. Null clears a field */
-    public record RecordCorrection(@Nullable ObjectNode data, @Nullable String grounds) {}
+    public record RecordCorrection(
+            @Nullable ObjectNode data, @Nullable String grounds) {}
 
     /**
      * @param id of the corrected record. For money it differs from the id in the request, whose entry is now annulled
      * @param councilItem present only if the council was asked. The values that need its approval have not changed yet
      */
     public record CorrectedRecord(
-            String type, UUID id, String path, @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable UUID councilItem) {}
+            String type,
+            UUID id,
+            String path,
+
+            @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable
+            UUID councilItem) {}
 
     /** A record's form as the page shows it, with the field for the reasons. */
-    public record CorrectionForm(TaskForms.PreparedForm form, @Nullable UUID initiative) {}
+    public record CorrectionForm(
+            TaskForms.PreparedForm form, @Nullable UUID initiative) {}
 
     private record Stored<R>(Correctable<R> type, R record) {
 

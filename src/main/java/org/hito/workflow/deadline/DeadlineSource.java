@@ -70,8 +70,7 @@ public interface DeadlineSource {
                 (EXISTS (SELECT 1 FROM %1$s t WHERE t.person = :person AND t.role IN (%2$s))
                  AND (:manyTeams OR cardinality(:teams) > 0 AND d.initiative = ANY (:teams)) AND EXISTS (
                   SELECT 1 FROM %1$s t WHERE t.initiative = d.initiative AND t.person = :person AND t.role IN (%2$s) OFFSET 0))
-                """
-                .formatted(
+                """.formatted(
                         Team.TODAY, Stream.of(roles).map(it -> "'" + it + "'").collect(Collectors.joining(", ")));
     }
 }

@@ -30,8 +30,7 @@ public class Deadlines {
     private static final String ACTIVE =
             "FROM (%s) d LEFT JOIN initiative_view i ON i.id = d.initiative WHERE (i.status IN ('ON_HOLD', 'CLOSED')) IS NOT TRUE AND %s";
 
-    private static final String OF_SOURCE =
-            """
+    private static final String OF_SOURCE = """
             (SELECT '%s' AS kind, d.id, d.day, d.title COLLATE "default" AS title, d.path, d.initiative, i.name AS initiative_name,
                (%s) IS TRUE AS mine, %s AS overdue
              %s ORDER BY d.day, d.id LIMIT :most)
@@ -55,7 +54,10 @@ public class Deadlines {
     private static final String UNTIL = "SELECT * FROM (%s) d WHERE day <= :until";
 
     /** Null components do not restrict the list. */
-    public record Filter(@Nullable String kind, @Nullable UUID initiative, @Nullable LocalDate until) {}
+    public record Filter(
+            @Nullable String kind,
+            @Nullable UUID initiative,
+            @Nullable LocalDate until) {}
 
     private final List<DeadlineSource> sources;
     private final JdbcClient jdbc;

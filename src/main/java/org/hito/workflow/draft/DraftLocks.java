@@ -31,13 +31,10 @@ public class DraftLocks {
 
     /** For a step of an initiative, this is the lock of {@link #lockStep}. */
     public void lockTask(String task) {
-        jdbc.sql(
-                        """
+        jdbc.sql("""
                         SELECT pg_advisory_xact_lock(hashtext('draft'), hashtext(coalesce(
                           (SELECT business_key || '/' || form FROM inbox_task WHERE id = :task AND business_key = initiative::text),
                           :task)))
-                        """)
-                .param("task", task)
-                .query(row -> {});
+                        """).param("task", task).query(row -> {});
     }
 }

@@ -64,14 +64,15 @@ public record DraftLoss(List<String> readable, List<String> unreadable) {
         Map<String, List<Answer>> unmatched = answersByPath(stored);
         unmatched.keySet().removeIf(path -> !isOther(stored.author(path), person));
         Map<String, Author> authors = new HashMap<>();
-        answersByPath(replacement).forEach((path, answers) -> unmatched.entrySet().stream()
-                .filter(it -> !Collections.disjoint(it.getValue(), answers))
-                .findFirst()
-                .map(Map.Entry::getKey)
-                .ifPresent(earlier -> {
-                    unmatched.remove(earlier);
-                    authors.put(path, stored.author(earlier).withoutPage());
-                }));
+        answersByPath(replacement)
+                .forEach((path, answers) -> unmatched.entrySet().stream()
+                        .filter(it -> !Collections.disjoint(it.getValue(), answers))
+                        .findFirst()
+                        .map(Map.Entry::getKey)
+                        .ifPresent(earlier -> {
+                            unmatched.remove(earlier);
+                            authors.put(path, stored.author(earlier).withoutPage());
+                        }));
         return authors;
     }
 

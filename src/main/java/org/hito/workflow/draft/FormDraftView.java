@@ -54,7 +54,11 @@ public record FormDraftView(
             Side other) {}
 
     /** @param value the row, if it has left the list */
-    public record SourceNotice(SourceChange.Kind kind, String row, String text, @Nullable FormValue value) {}
+    public record SourceNotice(
+            SourceChange.Kind kind,
+            String row,
+            String text,
+            @Nullable FormValue value) {}
 
     public boolean needsChoice() {
         return !conflicts.isEmpty() || !sourceQuestions.isEmpty();

@@ -68,9 +68,11 @@ public record PageState(
 
     private static Map<String, Conflict.Choice> choices(MultiValueMap<String, String> params) {
         Map<String, Conflict.Choice> choices = new HashMap<>();
-        params.keySet().stream().filter(it -> it.startsWith(CHOICE)).forEach(name -> Stream.of(Conflict.Choice.values())
-                .filter(it -> it.name().equals(params.getFirst(name)))
-                .forEach(it -> choices.put(name.substring(CHOICE.length()), it)));
+        params.keySet().stream()
+                .filter(it -> it.startsWith(CHOICE))
+                .forEach(name -> Stream.of(Conflict.Choice.values())
+                        .filter(it -> it.name().equals(params.getFirst(name)))
+                        .forEach(it -> choices.put(name.substring(CHOICE.length()), it)));
         return choices;
     }
 

@@ -94,9 +94,11 @@ final class SourceLinks {
     private String name(@Nullable ObjectNode row) {
         return row == null
                 ? ""
-                : names.computeIfAbsent(row, same -> list.name()
-                        .map(it -> RowNames.normalised(it, row.path(it.key())))
-                        .orElse(""));
+                : names.computeIfAbsent(
+                        row,
+                        same -> list.name()
+                                .map(it -> RowNames.normalised(it, row.path(it.key())))
+                                .orElse(""));
     }
 
     private Link add() {

@@ -93,11 +93,15 @@ public record SourceMerge(ObjectNode answers, FormSources sources, List<SourceCh
         for (FormField list : schema.lists()) {
             List<String> ids =
                     RowIds.rows(list.valueIn(answers)).stream().map(RowIds::of).toList();
-            origins.computeIfPresent(list.path(), (path, all) -> all.stream()
-                    .filter(it -> it.state() != State.LEFT || ids.contains(it.row()))
-                    .map(it ->
-                            it.in(it.state() == State.LEFT || it.state() == State.KEPT ? State.KEPT : State.FOLLOWING))
-                    .toList());
+            origins.computeIfPresent(
+                    list.path(),
+                    (path, all) -> all.stream()
+                            .filter(it -> it.state() != State.LEFT || ids.contains(it.row()))
+                            .map(it -> it.in(
+                                    it.state() == State.LEFT || it.state() == State.KEPT
+                                            ? State.KEPT
+                                            : State.FOLLOWING))
+                            .toList());
         }
         return new SourceValues(origins, seen.values(), seen.ordered());
     }

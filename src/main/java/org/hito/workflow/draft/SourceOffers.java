@@ -16,7 +16,8 @@ public record SourceOffers(List<Offer> changes, List<SourceQuestion> questions) 
     public static final String ACTION = "follow";
 
     /** @param value the new value of a cell */
-    public record Offer(SourceChange.Kind kind, String text, @Nullable FormValue value) {}
+    public record Offer(
+            SourceChange.Kind kind, String text, @Nullable FormValue value) {}
 
     public boolean isEmpty() {
         return changes.isEmpty() && questions.isEmpty();

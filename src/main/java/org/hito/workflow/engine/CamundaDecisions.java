@@ -139,10 +139,12 @@ class CamundaDecisions implements Decisions {
 
     /** Every status needs this. The engine's query for the latest version costs several times as much. */
     private Definition newest(String decision) {
-        List<Definition> all = RequestCache.read(new Newest(), () -> jdbc.sql(
-                        "SELECT DISTINCT ON (key_) id_ AS id, key_ AS key, version_ AS version FROM act_re_decision_def ORDER BY key_, version_ DESC")
-                .query(Rows.of(Definition.class))
-                .list());
+        List<Definition> all = RequestCache.read(
+                new Newest(),
+                () -> jdbc.sql(
+                                "SELECT DISTINCT ON (key_) id_ AS id, key_ AS key, version_ AS version FROM act_re_decision_def ORDER BY key_, version_ DESC")
+                        .query(Rows.of(Definition.class))
+                        .list());
         return all.stream()
                 .filter(it -> it.key().equals(decision))
                 .findFirst()

@@ -33,9 +33,11 @@ class CamundaForms implements DeployedForms {
 
     @Override
     public DeployedForm latest(String formId) {
-        String deployment = RequestCache.read(new Latest(formId), () -> definition(
-                        context -> context.getCamundaFormDefinitionManager().findLatestDefinitionByKey(formId))
-                .getDeploymentId());
+        String deployment = RequestCache.read(
+                new Latest(formId),
+                () -> definition(context ->
+                                context.getCamundaFormDefinitionManager().findLatestDefinitionByKey(formId))
+                        .getDeploymentId());
         return in(deployment, formId);
     }
 

@@ -98,12 +98,14 @@ class CamundaModels implements Models {
         String process = deployed(latest).getKey();
         List<ProcessDefinition> versions = deployed(latest).getVersion() == 1
                 ? List.of()
-                : RequestCache.read(new Versions(process), () -> repository
-                        .createProcessDefinitionQuery()
-                        .processDefinitionKey(process)
-                        .orderByProcessDefinitionVersion()
-                        .desc()
-                        .list());
+                : RequestCache.read(
+                        new Versions(process),
+                        () -> repository
+                                .createProcessDefinitionQuery()
+                                .processDefinitionKey(process)
+                                .orderByProcessDefinitionVersion()
+                                .desc()
+                                .list());
         return versions.stream()
                 .map(ProcessDefinition::getId)
                 .filter(id -> has(id, elementId))

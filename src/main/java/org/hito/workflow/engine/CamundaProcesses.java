@@ -69,11 +69,13 @@ class CamundaProcesses implements Processes {
 
     @Override
     public void startAt(String element, String process, String businessKey, Map<String, Object> facts) {
-        advance(Origin.start(process), () -> runtime.createProcessInstanceByKey(process)
-                .businessKey(businessKey)
-                .setVariables(new HashMap<>(facts))
-                .startBeforeActivity(element)
-                .execute());
+        advance(
+                Origin.start(process),
+                () -> runtime.createProcessInstanceByKey(process)
+                        .businessKey(businessKey)
+                        .setVariables(new HashMap<>(facts))
+                        .startBeforeActivity(element)
+                        .execute());
     }
 
     @Override
@@ -84,17 +86,18 @@ class CamundaProcesses implements Processes {
         }
         // Correlating to exactly one execution would throw if none is waiting, and that would roll back the
         // transaction.
-        return advance(Origin.message(instance.get(), message), () -> !runtime.createMessageCorrelation(message)
-                .processInstanceId(instance.get())
-                .setVariables(new HashMap<>(facts))
-                .correlateAllWithResult()
-                .isEmpty());
+        return advance(
+                Origin.message(instance.get(), message),
+                () -> !runtime.createMessageCorrelation(message)
+                        .processInstanceId(instance.get())
+                        .setVariables(new HashMap<>(facts))
+                        .correlateAllWithResult()
+                        .isEmpty());
     }
 
     @Override
     public void end(String process, Collection<String> businessKeys) {
-        List<String> instances = jdbc.sql(
-                        """
+        List<String> instances = jdbc.sql("""
                         SELECT e.id_ FROM act_ru_execution e JOIN act_re_procdef d ON d.id_ = e.proc_def_id_
                         WHERE e.business_key_ = ANY (?) AND d.key_ = ? AND e.parent_id_ IS NULL AND e.root_proc_inst_id_ = e.id_
                         """)
@@ -134,8 +137,7 @@ class CamundaProcesses implements Processes {
     private record Caller(String instance, String definition, String activity) {}
 
     private Optional<Caller> caller(String instance) {
-        return jdbc.sql(
-                        """
+        return jdbc.sql("""
                         SELECT s.proc_inst_id_, s.proc_def_id_, s.act_inst_id_
                         FROM act_ru_execution e JOIN act_ru_execution s ON s.id_ = e.super_exec_ WHERE e.id_ = ?
                         """)
@@ -211,13 +213,13 @@ class CamundaProcesses implements Processes {
     /** Uses plain SQL, because activating a process and changing its timer entity conflict within one engine command. */
     @Override
     public void moveTimer(String process, String businessKey, String elementId, Instant due) {
-        runningInstance(process, businessKey).ifPresent(instance -> jdbc.sql(
-                        """
+        runningInstance(process, businessKey)
+                .ifPresent(instance -> jdbc.sql("""
                         UPDATE act_ru_job SET duedate_ = ? WHERE process_instance_id_ = ?
                           AND job_def_id_ IN (SELECT id_ FROM act_ru_jobdef WHERE act_id_ = ?)
                         """)
-                .params(Timestamp.from(due), instance, elementId)
-                .update());
+                        .params(Timestamp.from(due), instance, elementId)
+                        .update());
     }
 
     @Override
@@ -243,13 +245,9 @@ class CamundaProcesses implements Processes {
     }
 
     private Optional<String> runningInstance(String process, String businessKey) {
-        return jdbc.sql(
-                        """
+        return jdbc.sql("""
                         SELECT e.id_ FROM act_ru_execution e JOIN act_re_procdef d ON d.id_ = e.proc_def_id_
                         WHERE e.business_key_ = ? AND d.key_ = ? AND e.parent_id_ IS NULL
-                        """)
-                .params(businessKey, process)
-                .query(String.class)
-                .optional();
+                        """).params(businessKey, process).query(String.class).optional();
     }
 }

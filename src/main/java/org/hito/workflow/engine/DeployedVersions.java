@@ -13,8 +13,7 @@ import org.springframework.stereotype.Component;
 @Component
 public class DeployedVersions {
 
-    private static final String ALL =
-            """
+    private static final String ALL = """
             SELECT kind, key_, name_, version_, deployment_id_, since, first FROM (
               SELECT d.kind, d.key_, d.name_, d.version_, d.deployment_id_, p.deploy_time_ AS since, lag(d.version_) OVER each IS NULL AS first,
                 md5(b.bytes_) IS DISTINCT FROM lag(md5(b.bytes_)) OVER each AS changed

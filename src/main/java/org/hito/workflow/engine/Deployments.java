@@ -14,8 +14,7 @@ import org.springframework.stereotype.Component;
 public class Deployments {
 
     /** Every deployment adds a version of this process. Unlike deployment times, versions neither tie nor go backwards. */
-    private static final String ORDERED =
-            """
+    private static final String ORDERED = """
             SELECT p.id_ AS id, coalesce(p.source_, '') AS hash, p.deploy_time_ AS at
             FROM act_re_deployment p JOIN act_re_procdef d ON d.deployment_id_ = p.id_
             WHERE p.name_ = ? AND d.key_ = 'initiative-lifecycle' ORDER BY d.version_

@@ -32,8 +32,7 @@ final class EngineTimeZones {
     static EngineTimeZones read(Connection database, List<ZoneId> likely) throws SQLException {
         List<ZonePeriod> spells = new ArrayList<>();
         try (Statement statement = database.createStatement();
-                ResultSet tasks = statement.executeQuery(
-                        """
+                ResultSet tasks = statement.executeQuery("""
                         SELECT t.create_time_, i.created AT TIME ZONE 'UTC' FROM act_ru_task t JOIN inbox_task i ON i.id = t.id_
                         WHERE t.create_time_ IS NOT NULL ORDER BY i.created, i.id
                         """)) {

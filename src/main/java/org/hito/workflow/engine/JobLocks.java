@@ -24,8 +24,7 @@ class JobLocks extends CommandInterceptor {
     private static final Duration WAIT = Duration.ofSeconds(1);
     private static final Duration POSTPONEMENT = Duration.ofSeconds(2);
 
-    private static final String INITIATIVE =
-            """
+    private static final String INITIATIVE = """
             SELECT CAST(v.text_ AS uuid) FROM act_ru_job j
             JOIN act_ru_variable v ON v.proc_inst_id_ IN (j.process_instance_id_, j.root_proc_inst_id_)
             WHERE j.id_ = :id AND v.name_ = 'initiativeId' AND v.text_ ~ '^[0-9a-f-]{36}$'
@@ -69,8 +68,7 @@ class JobLocks extends CommandInterceptor {
     /** A job that the other transaction is changing is left alone. The engine takes it up when its own lock lapses. */
     private void postpone(String job) {
         beans.getBean(JdbcClient.class)
-                .sql(
-                        """
+                .sql("""
                         UPDATE act_ru_job SET lock_owner_ = NULL, lock_exp_time_ = NULL, duedate_ = ?, rev_ = rev_ + 1
                         WHERE id_ IN (SELECT id_ FROM act_ru_job WHERE id_ = ? FOR UPDATE SKIP LOCKED)
                         """)

@@ -24,8 +24,7 @@ class JobMetrics implements MeterBinder {
 
     @Override
     public void bindTo(MeterRegistry registry) {
-        Map<String, Object> row = jdbc.sql(
-                        """
+        Map<String, Object> row = jdbc.sql("""
                         SELECT count(*) FILTER (WHERE retries_ > 0 AND (duedate_ IS NULL OR duedate_ <= ?)) AS due,
                           count(*) FILTER (WHERE retries_ = 0) AS stuck FROM act_ru_job
                         """)

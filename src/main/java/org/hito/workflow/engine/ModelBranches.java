@@ -39,11 +39,13 @@ public class ModelBranches {
 
     /** In the order of the flow. */
     public List<Branch> of(String definition) {
-        return byDefinition.computeIfAbsent(definition, id -> FlowOrder.of(repository.getBpmnModelInstance(id)).stream()
-                .filter(ModelBranches::chooses)
-                .flatMap(node -> byTarget(node).stream())
-                .map(flows -> branch(id, flows))
-                .toList());
+        return byDefinition.computeIfAbsent(
+                definition,
+                id -> FlowOrder.of(repository.getBpmnModelInstance(id)).stream()
+                        .filter(ModelBranches::chooses)
+                        .flatMap(node -> byTarget(node).stream())
+                        .map(flows -> branch(id, flows))
+                        .toList());
     }
 
     private static boolean chooses(FlowNode node) {

@@ -31,14 +31,12 @@ public class ModelIncidents {
 
     private static final int LIMIT = 200;
 
-    private static final String MODELS_OF_TREE =
-            """
+    private static final String MODELS_OF_TREE = """
             (SELECT string_agg(DISTINCT t.proc_def_id_, ' ' ORDER BY t.proc_def_id_)
              FROM act_ru_execution e JOIN act_ru_execution t ON t.root_proc_inst_id_ = e.root_proc_inst_id_ WHERE e.id_ = i.source)
             """;
 
-    private static final String OPEN =
-            """
+    private static final String OPEN = """
             CASE WHEN i.source = i.wait_state
               THEN EXISTS (SELECT 1 FROM inbox_task t
                            WHERE t.id = i.wait_state AND t.state = 'OPEN'
@@ -51,8 +49,7 @@ public class ModelIncidents {
                     OR EXISTS (SELECT 1 FROM act_ru_ext_task WHERE id_ = i.wait_state)
                       OR EXISTS (SELECT 1 FROM act_ru_event_subscr WHERE id_ = i.wait_state)) AND i.models = %s
             END
-            """
-                    .formatted(MODELS_OF_TREE);
+            """.formatted(MODELS_OF_TREE);
 
     /** Where a call into the engine began. Its query selects source, element, definition and wait state. */
     record Origin(String query, Map<String, String> parameters) {
@@ -70,13 +67,11 @@ public class ModelIncidents {
         }
 
         static Origin message(String instance, String name) {
-            return new Origin(
-                    """
+            return new Origin("""
                     SELECT e.id_, s.activity_id_, e.proc_def_id_, s.id_
                     FROM act_ru_event_subscr s JOIN act_ru_execution e ON e.id_ = s.proc_inst_id_
                     WHERE e.id_ = :instance AND s.event_name_ = :name LIMIT 1
-                    """,
-                    Map.of("instance", instance, "name", name));
+                    """, Map.of("instance", instance, "name", name));
         }
 
         static Origin start(String process) {
@@ -129,14 +124,12 @@ public class ModelIncidents {
 
     /** The oldest {@link #LIMIT} open incidents. */
     public List<ModelIncident> open() {
-        return jdbc.sql(
-                        """
+        return jdbc.sql("""
                         SELECT i.id, d.key_ AS process, i.definition, i.element, i.initiative, v.name AS initiative_name, i.cause, i.detail, i.since,
                                i.wait_state
                         FROM engine_incident i JOIN act_re_procdef d ON d.id_ = i.definition LEFT JOIN initiative_view v ON v.id = i.initiative
                         WHERE %s ORDER BY i.since, i.id LIMIT ?
-                        """
-                                .formatted(OPEN))
+                        """.formatted(OPEN))
                 .param(LIMIT)
                 .query(Rows.of(ModelIncident.class))
                 .list();
@@ -157,8 +150,7 @@ public class ModelIncidents {
 
     /** Stores, in the current transaction, that an open task cannot be shown. Such a task is its own source. */
     public void reportTask(String task, ModelFailure failure) {
-        String query =
-                """
+        String query = """
                 SELECT t.id, t.element, t.process_definition, t.id, NULL, t.initiative, :cause, :detail,
                        CAST(:since AS timestamptz)
                 FROM inbox_task t WHERE t.id = :task AND t.state = 'OPEN'
@@ -169,15 +161,13 @@ public class ModelIncidents {
 
     /** Stores the incident after the request's transaction has been rolled back. Further attempts at the same step add none. */
     void report(Origin origin, ModelFailure failure) {
-        String query =
-                """
+        String query = """
                 SELECT i.*, %s,
                        (SELECT t.initiative FROM act_ru_execution e JOIN inbox_task t ON t.business_key = e.business_key_
                         WHERE e.id_ = i.source LIMIT 1),
                        :cause, :detail, CAST(:since AS timestamptz)
                 FROM (%s) i (source, element, definition, wait_state)
-                """
-                        .formatted(MODELS_OF_TREE, origin.query());
+                """.formatted(MODELS_OF_TREE, origin.query());
         AfterRequest.then(() -> currentUser.as(
                 ActingUser.PROCESS, () -> transaction.execute(status -> store(query, origin.parameters(), failure))));
     }
@@ -195,14 +185,12 @@ public class ModelIncidents {
     }
 
     private Optional<AuditEntry> insert(String query, Map<String, String> parameters, ModelFailure failure) {
-        return jdbc.sql(
-                        """
+        return jdbc.sql("""
                         INSERT INTO engine_incident (id, source, element, definition, wait_state, models, initiative, cause, detail, since)
                         SELECT gen_random_uuid(), failed.* FROM (%s) failed
                         ON CONFLICT DO NOTHING
                         RETURNING element, initiative, (SELECT key_ || ':' || version_ FROM act_re_procdef WHERE id_ = definition) AS model
-                        """
-                                .formatted(query))
+                        """.formatted(query))
                 .params(parameters)
                 .param("cause", failure.kind().name())
                 .param("detail", failure.modelPart())

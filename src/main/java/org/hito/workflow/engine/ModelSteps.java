@@ -56,10 +56,11 @@ final class ModelSteps {
      * documentation names the table's file, which is named after the key.
      */
     static Optional<String> decisionOf(BusinessRuleTask task) {
-        return Optional.ofNullable(task.getCamundaDecisionRef()).or(() -> task.getDocumentations().stream()
-                .flatMap(it -> TABLE_FILE.matcher(it.getTextContent()).results())
-                .map(it -> it.group(1))
-                .findFirst());
+        return Optional.ofNullable(task.getCamundaDecisionRef())
+                .or(() -> task.getDocumentations().stream()
+                        .flatMap(it -> TABLE_FILE.matcher(it.getTextContent()).results())
+                        .map(it -> it.group(1))
+                        .findFirst());
     }
 
     static List<String> flowsWalked(BpmnModelInstance model, ProcessNode node) {

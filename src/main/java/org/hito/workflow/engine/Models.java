@@ -43,7 +43,11 @@ public interface Models {
     String name(String process, Locale locale);
 
     /** A step that is shown to users: a task, call or event, but no gateway or flow. */
-    record Step(String id, String name, Kind kind, @org.jspecify.annotations.Nullable String calls) {}
+    record Step(
+            String id,
+            String name,
+            Kind kind,
+            @org.jspecify.annotations.Nullable String calls) {}
 
     enum Kind {
         TASK,
@@ -89,7 +93,8 @@ public interface Models {
      *
      * @param when the gateway's answer that leads there, or null if there is no gateway
      */
-    record Next(String name, @org.jspecify.annotations.Nullable String when) {}
+    record Next(
+            String name, @org.jspecify.annotations.Nullable String when) {}
 
     /** The tasks and calls that come next after an element, past gateways and automatic steps; none at the end. */
     java.util.List<Next> following(String processDefinitionId, String elementId, Locale locale);

@@ -25,7 +25,8 @@ public class ModelsUsed {
     }
 
     /** @param task the id of a user task that was reached, or null */
-    private record Reached(String definition, String reference, @Nullable String task) {}
+    private record Reached(
+            String definition, String reference, @Nullable String task) {}
 
     /**
      * Returns the models of the processes with these business keys, the forms of the steps that they reached, and the models
@@ -34,8 +35,7 @@ public class ModelsUsed {
      */
     public SortedSet<String> of(Collection<String> businessKeys) {
         SortedSet<String> references = new TreeSet<>();
-        jdbc.sql(
-                        """
+        jdbc.sql("""
                         WITH own AS MATERIALIZED (SELECT id, definition, caller, begun FROM engine_process WHERE about = ANY (?))
                         SELECT DISTINCT d.id_, d.key_ || ':' || d.version_, a.element
                         FROM own JOIN act_re_procdef d ON d.id_ = own.definition

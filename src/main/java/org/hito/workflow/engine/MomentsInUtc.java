@@ -71,8 +71,7 @@ public class MomentsInUtc extends EngineMigration {
     /** Returns the engine's timestamp columns without a time zone, by table. */
     private static Map<String, List<String>> moments(Statement statement) throws SQLException {
         Map<String, List<String>> columns = new LinkedHashMap<>();
-        try (ResultSet found = statement.executeQuery(
-                """
+        try (ResultSet found = statement.executeQuery("""
                 SELECT table_name, column_name FROM information_schema.columns
                 WHERE table_schema = current_schema() AND table_name LIKE 'act\\_%' AND data_type = 'timestamp without time zone'
                 ORDER BY table_name, ordinal_position

@@ -45,9 +45,11 @@ public class OutdatedDeployments {
     }
 
     private Map<String, String> hashes(String deployment) {
-        return hashes.computeIfAbsent(deployment, id -> repository.getDeploymentResources(id).stream()
-                .filter(it -> !it.getName().equals(RegionModels.LIST))
-                .collect(Collectors.toMap(Resource::getName, OutdatedDeployments::hashWithoutDrawing)));
+        return hashes.computeIfAbsent(
+                deployment,
+                id -> repository.getDeploymentResources(id).stream()
+                        .filter(it -> !it.getName().equals(RegionModels.LIST))
+                        .collect(Collectors.toMap(Resource::getName, OutdatedDeployments::hashWithoutDrawing)));
     }
 
     private static String hashWithoutDrawing(Resource file) {

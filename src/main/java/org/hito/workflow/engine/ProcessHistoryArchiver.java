@@ -49,23 +49,17 @@ public class ProcessHistoryArchiver {
     }
 
     private void copyToArchive(String[] processes) {
-        jdbc.sql(
-                        """
+        jdbc.sql("""
                         INSERT INTO engine_kept_process (id, key, definition, about, root, caller, state, begun, ended)
                         SELECT id_, proc_def_key_, proc_def_id_, business_key_, root_proc_inst_id_, super_process_instance_id_, state_, start_time_, end_time_
                         FROM act_hi_procinst WHERE id_ = ANY (?)
-                        """)
-                .param(processes)
-                .update();
+                        """).param(processes).update();
         // Ordered by process, so that the steps of one diagram are stored together.
-        jdbc.sql(
-                        """
+        jdbc.sql("""
                         INSERT INTO engine_kept_step (reached, gone, number, state, id, process, key, element, type, called)
                         SELECT start_time_, end_time_, sequence_counter_, act_inst_state_, right(id_, 36)::uuid, proc_inst_id_, proc_def_key_, act_id_,
                           act_type_, call_proc_inst_id_
                         FROM act_hi_actinst WHERE proc_inst_id_ = ANY (?) ORDER BY proc_inst_id_, start_time_, sequence_counter_, id_
-                        """)
-                .param(processes)
-                .update();
+                        """).param(processes).update();
     }
 }

@@ -33,7 +33,8 @@ public class ProcessStatistics {
     }
 
     /** @param medianSeconds null for a boundary event, which takes no time */
-    public record Completed(String element, Count count, @Nullable Long medianSeconds) {}
+    public record Completed(
+            String element, Count count, @Nullable Long medianSeconds) {}
 
     /** @param count the tasks with a due date that are completed or overdue */
     public record Punctuality(String element, Count count, int onTime) {}
@@ -42,8 +43,7 @@ public class ProcessStatistics {
     public record Passages(String source, @Nullable String flow, Count count) {}
 
     /** PostgreSQL hashes a subquery, whereas a cached plan would search an array from its start for each run. */
-    private static final String RUNS =
-            """
+    private static final String RUNS = """
             WITH run AS MATERIALIZED (
               SELECT p.id, p.definition, CASE WHEN root.about NOT IN (SELECT unnest(:known::text[])) THEN root.about END AS subject
               FROM engine_process p JOIN engine_process root ON root.id = p.root
@@ -52,8 +52,7 @@ public class ProcessStatistics {
             """;
 
     /** A step belongs to the definition on which it ended. The engine's times have no zone and end at milliseconds. */
-    private static final String STEPS = RUNS
-            + """
+    private static final String STEPS = RUNS + """
             , step AS MATERIALIZED (
               SELECT a.id, a.process, a.element, a.type, a.state, a.number, a.reached, a.gone, run.subject, coalesce(
                 (SELECT m.source FROM engine_migration m
@@ -63,19 +62,16 @@ public class ProcessStatistics {
               FROM run JOIN engine_step a ON a.process = run.id)
             """;
 
-    private static final String COMPLETED = STEPS
-            + """
+    private static final String COMPLETED = STEPS + """
             SELECT a.element, count(*) AS cases, count(DISTINCT a.subject) AS subjects,
               round(percentile_cont(0.5) WITHIN GROUP (ORDER BY extract(epoch FROM a.gone - a.reached))
                 FILTER (WHERE NOT starts_with(a.type, 'boundary')))::bigint AS median
             FROM step a
             WHERE a.gone IS NOT NULL AND a.definition = ANY (:definitions) AND (starts_with(a.type, 'boundary') OR %s)
             GROUP BY a.element ORDER BY a.element
-            """
-                    .formatted(StepTimes.IS_AWAITED);
+            """.formatted(StepTimes.IS_AWAITED);
 
-    private static final String PUNCTUALITY = RUNS
-            + """
+    private static final String PUNCTUALITY = RUNS + """
             SELECT t.element, count(*) AS cases, count(DISTINCT run.subject) AS subjects,
               count(*) FILTER (WHERE t.state = 'DONE' AND t.done_at <= t.due) AS on_time
             FROM run JOIN inbox_task t ON t.process_instance = run.id
@@ -88,8 +84,7 @@ public class ProcessStatistics {
      * The paths taken lead to the targets that the engine numbered next; after an inclusive gateway several have that number. A
      * multi-instance target is recorded as {@code id#multiInstanceBody}. The engine calls an event-based gateway cancelled by its event.
      */
-    private static final String PASSAGES = STEPS
-            + """
+    private static final String PASSAGES = STEPS + """
             , followed AS (
               SELECT a.id, a.subject, b.source, b.flow, rank() OVER (PARTITION BY a.id ORDER BY later.number) AS place
               FROM unnest(:branchDefinitions::text[], :sources::text[], :flows::text[], :targets::text[])
@@ -110,14 +105,10 @@ public class ProcessStatistics {
 
     /** The newest first. */
     public List<Definition> definitions(String process) {
-        return jdbc.sql(
-                        """
+        return jdbc.sql("""
                         SELECT id_ AS id, version_ AS version, deployment_id_ AS deployment
                         FROM act_re_procdef WHERE key_ = ? ORDER BY version_ DESC
-                        """)
-                .param(process)
-                .query(Rows.of(Definition.class))
-                .list();
+                        """).param(process).query(Rows.of(Definition.class)).list();
     }
 
     public List<Completed> completed(String process, Runs runs, List<Definition> definitions) {

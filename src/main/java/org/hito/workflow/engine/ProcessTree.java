@@ -18,8 +18,7 @@ import org.springframework.stereotype.Component;
 @Component
 public class ProcessTree {
 
-    private static final String PROCESSES =
-            """
+    private static final String PROCESSES = """
             SELECT p.id, p.key, p.definition, d.version_, p.state, p.caller, p.about FROM engine_process p JOIN act_re_procdef d ON d.id_ = p.definition
             """;
 
@@ -31,14 +30,10 @@ public class ProcessTree {
 
     /** The roots are selected first, because in an as-of view a join would not use an index. */
     List<ProcessNode> of(String rootProcess, String businessKey) {
-        List<Row> rows = rows(
-                PROCESSES
-                        + """
+        List<Row> rows = rows(PROCESSES + """
                         WHERE p.root = ANY (ARRAY(SELECT id FROM engine_process WHERE about = ? AND key = ? AND caller IS NULL))
                         ORDER BY p.begun, p.id
-                        """,
-                businessKey,
-                rootProcess);
+                        """, businessKey, rootProcess);
         return roots(rows, true);
     }
 
@@ -56,23 +51,19 @@ public class ProcessTree {
 
     /** The instance and, if it runs a phase, the instances of that phase's earlier rounds. */
     public List<ProcessNode> withEarlierRounds(String id) {
-        return roots(
-                rows(
-                        PROCESSES
-                                + """
+        return roots(rows(PROCESSES + """
                 JOIN engine_process own ON own.about = p.about AND own.key = p.key
                 WHERE own.id = ? AND (p.id = own.id OR p.key LIKE 'phase-%') ORDER BY p.begun, p.id
-                """,
-                        id),
-                false);
+                """, id), false);
     }
 
     private List<ProcessNode> roots(List<Row> rows, boolean children) {
         Map<String, Tokens> tokens = tokens(rows.stream().map(Row::id).toArray(String[]::new));
         Map<String, List<Row>> byParent = new HashMap<>();
-        rows.stream().filter(it -> it.parent != null).forEach(it -> byParent.computeIfAbsent(
-                        it.parent, key -> new ArrayList<>())
-                .add(it));
+        rows.stream()
+                .filter(it -> it.parent != null)
+                .forEach(it -> byParent.computeIfAbsent(it.parent, key -> new ArrayList<>())
+                        .add(it));
         return rows.stream()
                 .filter(it -> !children || it.parent == null)
                 .map(it -> node(it, tokens, children ? byParent : Map.of()))
@@ -124,29 +115,26 @@ public class ProcessTree {
 
     private Map<String, Tokens> tokens(String[] processes) {
         Map<String, Tokens> tokens = new HashMap<>();
-        jdbc.sql(
-                        """
+        jdbc.sql("""
                         SELECT process, element, gone, state, called, reached FROM engine_step
                         WHERE process = ANY (?) AND type <> 'multiInstanceBody' ORDER BY reached, number, id
-                        """)
-                .param(processes)
-                .query(row -> {
-                    Tokens own = tokens.computeIfAbsent(row.getString(1), key -> new Tokens());
-                    String element = row.getString(2);
-                    Timestamp left = row.getTimestamp(3);
-                    Instant reached = row.getTimestamp(6).toInstant();
-                    Instant gone = left == null ? null : left.toInstant();
-                    own.runs.add(new StepRun(element, reached, gone, row.getInt(4) == CANCELLED, row.getString(5)));
-                    own.visits.merge(element, new Visits(reached, gone), Visits::and);
-                    if (left == null) {
-                        own.active.put(element, true);
-                    } else if (row.getInt(4) != CANCELLED) {
-                        own.finished.put(element, true);
-                    }
-                    if (row.getString(5) != null) {
-                        own.calls.put(row.getString(5), element);
-                    }
-                });
+                        """).param(processes).query(row -> {
+            Tokens own = tokens.computeIfAbsent(row.getString(1), key -> new Tokens());
+            String element = row.getString(2);
+            Timestamp left = row.getTimestamp(3);
+            Instant reached = row.getTimestamp(6).toInstant();
+            Instant gone = left == null ? null : left.toInstant();
+            own.runs.add(new StepRun(element, reached, gone, row.getInt(4) == CANCELLED, row.getString(5)));
+            own.visits.merge(element, new Visits(reached, gone), Visits::and);
+            if (left == null) {
+                own.active.put(element, true);
+            } else if (row.getInt(4) != CANCELLED) {
+                own.finished.put(element, true);
+            }
+            if (row.getString(5) != null) {
+                own.calls.put(row.getString(5), element);
+            }
+        });
         return tokens;
     }
 

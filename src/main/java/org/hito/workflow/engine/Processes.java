@@ -129,7 +129,11 @@ public interface Processes {
      * @param called the id of the process instance that it called, or null
      */
     record StepRun(
-            String element, Instant reached, @Nullable Instant left, boolean cancelled, @Nullable String called) {}
+            String element,
+            Instant reached,
+            @Nullable Instant left,
+            boolean cancelled,
+            @Nullable String called) {}
 
     /** @param firstLeft null if the element has never been left */
     record Visits(Instant lastEntered, @Nullable Instant firstLeft) {

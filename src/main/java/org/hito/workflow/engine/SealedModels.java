@@ -46,8 +46,7 @@ class SealedModels implements RecordDeclaration {
     private static final String ONE = PAGE + "?of=";
 
     /** The current hash of each file that audit entries name by key and version, as {@link DeployedSources} finds it. */
-    private static final String STANDING =
-            """
+    private static final String STANDING = """
             SELECT d.deployment_id_ AS deployment, d.key_ || ':' || d.version_ AS model, encode(sha256(b.bytes_), 'hex') AS sha256
             FROM (SELECT key_, version_, deployment_id_, resource_name_ FROM act_re_procdef
               UNION ALL SELECT key_, version_, deployment_id_, resource_name_ FROM act_re_decision_def
@@ -59,8 +58,7 @@ class SealedModels implements RecordDeclaration {
             """;
 
     /** The hash of each whole deployment, calculated as in {@link ModelDeployment}. */
-    private static final String TOGETHER =
-            """
+    private static final String TOGETHER = """
             SELECT p.id_, p.source_, encode(sha256(string_agg(
               convert_to(b.name_ || E'\\n' || length(b.bytes_) || E'\\n', 'UTF8') || b.bytes_, ''::bytea ORDER BY b.name_ COLLATE "C")), 'hex') AS sha256
             FROM act_re_deployment p LEFT JOIN act_ge_bytearray b ON b.deployment_id_ = p.id_
@@ -95,7 +93,10 @@ class SealedModels implements RecordDeclaration {
     private record LoggedHash(String sha256, long seq, String deployment) {}
 
     /** @param said the hash that the engine's table stored at deployment */
-    private record DeploymentHash(String deployment, @Nullable String said, @Nullable String sha256) {}
+    private record DeploymentHash(
+            String deployment,
+            @Nullable String said,
+            @Nullable String sha256) {}
 
     /** The version hashes in the audit log, and the deployments that they cover. */
     private record Sealed(Map<String, LoggedHash> models, List<String> deployments) {}
@@ -215,22 +216,19 @@ class SealedModels implements RecordDeclaration {
 
     /** Skips corrupted entries; the check of their audit stream reports them. */
     private void readEntries(AuditStream stream, String event, BiConsumer<Long, JsonNode> reader) {
-        jdbc.sql(
-                        """
+        jdbc.sql("""
                         SELECT e.seq, v.data FROM audit_entry e JOIN audit_value v USING (stream, seq)
                         WHERE e.stream = ? AND e.event = ? ORDER BY e.seq
-                        """)
-                .params(stream.name(), event)
-                .query(row -> {
-                    try {
-                        reader.accept(row.getLong(1), json.readTree(row.getString(2)));
-                    } catch (JacksonException spoiled) {
-                        LOG.warn(
-                                "Audit entry {} of the stream {} is not valid JSON and is skipped",
-                                row.getLong(1),
-                                stream.name());
-                    }
-                });
+                        """).params(stream.name(), event).query(row -> {
+            try {
+                reader.accept(row.getLong(1), json.readTree(row.getString(2)));
+            } catch (JacksonException spoiled) {
+                LOG.warn(
+                        "Audit entry {} of the stream {} is not valid JSON and is skipped",
+                        row.getLong(1),
+                        stream.name());
+            }
+        });
     }
 
     /** Returns the SHA-256 of each file, by deployment and then by key and version. A missing file has no hash. */

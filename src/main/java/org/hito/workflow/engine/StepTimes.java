@@ -20,8 +20,7 @@ public class StepTimes {
      * Cancelled steps are left out, except such a gateway, which the engine marks as cancelled by its event. The indexes
      * {@code engine_awaited} and {@code engine_kept_awaited} have the same condition.
      */
-    static final String IS_AWAITED =
-            """
+    static final String IS_AWAITED = """
             (a.type IN ('userTask', 'callActivity', 'receiveTask') AND (a.gone IS NULL OR a.state <> 2)
               OR a.type = 'eventBasedGateway'
               OR a.type IN ('intermediateTimer', 'intermediateMessageCatch')
@@ -30,15 +29,13 @@ public class StepTimes {
 
     private static final String AWAITED = "FROM engine_step a WHERE a.key = :process AND " + IS_AWAITED;
 
-    private static final String OF_KEYS =
-            """
+    private static final String OF_KEYS = """
              AND a.process = ANY (ARRAY(SELECT id FROM engine_process WHERE root = ANY (ARRAY(
                SELECT id FROM engine_process WHERE about = ANY (:keys) AND caller IS NULL))))
             """;
 
     /** Selects, by index, each step's candidates for the longest stays overall. Ties are broken arbitrarily. */
-    private static final String LONGEST_OF_EACH =
-            """
+    private static final String LONGEST_OF_EACH = """
              FROM (
                WITH RECURSIVE step (element) AS (
                  (SELECT a.element %1$s%2$s ORDER BY a.element LIMIT 1)
@@ -53,8 +50,7 @@ public class StepTimes {
             """;
 
     /** Looks up the root process of only the few rows shown; in an as-of view a join would read all processes. */
-    private static final String LONGEST =
-            """
+    private static final String LONGEST = """
             WITH a AS MATERIALIZED (SELECT a.* %1$s %2$s),
               p AS MATERIALIZED (SELECT id, root FROM engine_process WHERE id = ANY (ARRAY(SELECT process FROM a))),
               root AS MATERIALIZED (SELECT id, key, about FROM engine_process WHERE id = ANY (ARRAY(SELECT root FROM p)))
@@ -87,7 +83,12 @@ public class StepTimes {
      * @param root its root process, whose business key is {@code key}
      */
     public record Stay(
-            String element, String process, String root, @Nullable String key, Instant from, @Nullable Instant until) {}
+            String element,
+            String process,
+            String root,
+            @Nullable String key,
+            Instant from,
+            @Nullable Instant until) {}
 
     private final JdbcClient jdbc;
 
@@ -103,10 +104,7 @@ public class StepTimes {
                           percentile_cont(0.5) WITHIN GROUP (ORDER BY extract(epoch FROM a.gone - a.reached)) AS median,
                           max(extract(epoch FROM a.gone - a.reached)) AS longest,
                           min(a.reached) FILTER (WHERE a.gone IS NULL) AS since
-                        """
-                                + AWAITED
-                                + (keys == null ? "" : OF_KEYS)
-                                + " GROUP BY a.element ORDER BY a.element",
+                        """ + AWAITED + (keys == null ? "" : OF_KEYS) + " GROUP BY a.element ORDER BY a.element",
                         process,
                         keys)
                 .query((row, n) -> new StepDuration(

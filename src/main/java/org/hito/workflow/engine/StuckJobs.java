@@ -16,8 +16,7 @@ public class StuckJobs {
 
     private static final int TRIES = 5;
 
-    private static final String STUCK =
-            """
+    private static final String STUCK = """
             SELECT j.id_, d.key_, coalesce(j.failed_act_id_, t.act_id_), i.incident_timestamp_, j.exception_msg_
             FROM act_ru_job j JOIN act_re_procdef d ON d.id_ = j.process_def_id_
               LEFT JOIN act_ru_jobdef t ON t.id_ = j.job_def_id_
@@ -37,7 +36,11 @@ public class StuckJobs {
 
     /** @param reason the last failure: a message key of {@code i18n}, or a library's error text */
     public record StuckJob(
-            String id, String process, String element, @Nullable Instant since, @Nullable String reason) {}
+            String id,
+            String process,
+            String element,
+            @Nullable Instant since,
+            @Nullable String reason) {}
 
     /** Returns the stuck jobs, oldest first. */
     public List<StuckJob> all() {
@@ -53,8 +56,7 @@ public class StuckJobs {
 
     /** Whether a stuck job blocks the process with this business key. */
     public boolean blocks(String process, Object businessKey) {
-        return jdbc.sql(
-                        """
+        return jdbc.sql("""
                         SELECT EXISTS (SELECT 1 FROM act_ru_execution e JOIN act_re_procdef d ON d.id_ = e.proc_def_id_
                           JOIN act_ru_job j ON j.process_instance_id_ = e.id_
                           WHERE e.business_key_ = ? AND d.key_ = ? AND j.retries_ = 0)

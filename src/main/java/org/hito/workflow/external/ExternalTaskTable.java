@@ -16,8 +16,7 @@ import org.springframework.stereotype.Component;
 @Component
 class ExternalTaskTable {
 
-    private static final String TASKS =
-            """
+    private static final String TASKS = """
             SELECT t.*, x.topic_name_ AS topic, x.proc_def_key_ AS process, d.version_tag_ AS version_tag,
                    x.proc_inst_id_ AS process_instance, x.execution_id_ AS execution, x.act_inst_id_ AS activity_instance,
                    n.name AS initiative_name, x.worker_id_ AS worker_id, x.lock_exp_time_ AT TIME ZONE 'UTC' AS locked_until,
@@ -72,13 +71,10 @@ class ExternalTaskTable {
     }
 
     void restartTimeout(String id, Instant from, boolean fetched) {
-        jdbc.sql(
-                        """
+        jdbc.sql("""
                         INSERT INTO engine_external_attempt (task, timeout_from, fetched) VALUES (?, ?, ?)
                         ON CONFLICT (task) DO UPDATE SET timeout_from = excluded.timeout_from, fetched = excluded.fetched
-                        """)
-                .params(id, Timestamp.from(from), fetched)
-                .update();
+                        """).params(id, Timestamp.from(from), fetched).update();
     }
 
     /** The time on hold does not count towards a timeout. */

@@ -18,7 +18,10 @@ import org.jspecify.annotations.Nullable;
  * A process variable in the JSON format of Camunda's REST API, as exchanged with external task workers. If its type is
  * missing, the JSON value determines it.
  */
-record TypedVariable(@Nullable String type, @Nullable Object value, @Nullable Map<String, Object> valueInfo) {
+record TypedVariable(
+        @Nullable String type,
+        @Nullable Object value,
+        @Nullable Map<String, Object> valueInfo) {
 
     static final DateTimeFormatter DATE_FORMAT = DateTimeFormatter.ofPattern("yyyy-MM-dd'T'HH:mm:ss.SSSZ", Locale.ROOT);
 
@@ -42,19 +45,17 @@ record TypedVariable(@Nullable String type, @Nullable Object value, @Nullable Ma
         }
         String text = value.toString();
         try {
-            Object read =
-                    switch (Objects.toString(type, value.getClass().getSimpleName())
-                            .toLowerCase(Locale.ROOT)) {
-                        case "boolean" -> text.matches("true|false") ? Boolean.valueOf(text) : null;
-                        case "short", "integer", "long" -> Long.valueOf(text);
-                        case "double", "bigdecimal" ->
-                            CustomVariables.number(BigDecimal.valueOf(Double.parseDouble(text)));
-                        case "date" ->
-                            LocalDate.ofInstant(DATE_FORMAT.parse(text, Instant::from), zone)
-                                    .toString();
-                        case "string" -> value instanceof Map || value instanceof List ? null : text;
-                        default -> null;
-                    };
+            Object read = switch (Objects.toString(type, value.getClass().getSimpleName())
+                    .toLowerCase(Locale.ROOT)) {
+                case "boolean" -> text.matches("true|false") ? Boolean.valueOf(text) : null;
+                case "short", "integer", "long" -> Long.valueOf(text);
+                case "double", "bigdecimal" -> CustomVariables.number(BigDecimal.valueOf(Double.parseDouble(text)));
+                case "date" ->
+                    LocalDate.ofInstant(DATE_FORMAT.parse(text, Instant::from), zone)
+                            .toString();
+                case "string" -> value instanceof Map || value instanceof List ? null : text;
+                default -> null;
+            };
             if (read == null || text.length() > WorkerLimits.MAX_TEXT || text.contains("\0")) {
                 throw invalid(name);
             }

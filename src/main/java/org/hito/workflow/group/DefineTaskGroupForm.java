@@ -12,7 +12,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param members usernames
  */
-record DefineTaskGroupForm(String name, String key, @Nullable List<String> members) {
+record DefineTaskGroupForm(
+        String name, String key, @Nullable List<String> members) {
 
     TaskGroup toGroup(UUID id, People people) {
         List<UUID> ids = people.enabled().stream()

@@ -61,18 +61,14 @@ class LoggedHistory {
     /** Each root is looked up on its own, because for many at once the planner would read the whole table. */
     List<Logged> rows(Set<String> roots) {
         List<Logged> found = new ArrayList<>();
-        jdbc.sql(
-                        """
+        jdbc.sql("""
                         SELECT DISTINCT ON (e.stream, e.seq) e.stream, e.seq, e.leaf FROM unnest(?::text[]) AS asked (root)
                         CROSS JOIN LATERAL (SELECT stream, seq, leaf FROM audit_entry
                                             WHERE %s AND audit_engine_roots(leaf) @> ARRAY[asked.root] OFFSET 0) e
                         ORDER BY e.stream, e.seq
-                        """
-                                .formatted(HAS_ROWS))
-                .param(roots.toArray(String[]::new))
-                .query(entry -> {
-                    found.addAll(rows(entry, roots));
-                });
+                        """.formatted(HAS_ROWS)).param(roots.toArray(String[]::new)).query(entry -> {
+            found.addAll(rows(entry, roots));
+        });
         return found;
     }
 

@@ -40,19 +40,15 @@ class StoredHistory {
 
     /** Ids of instances that no root leads to. Their steps still count in the tables of times. */
     List<String> detached() {
-        return jdbc.sql(
-                        """
+        return jdbc.sql("""
                         SELECT s.process FROM engine_step s WHERE NOT EXISTS (SELECT 1 FROM engine_process p WHERE p.id = s.process)
                         UNION SELECT id FROM engine_process WHERE root IS NULL
-                        """)
-                .query((row, n) -> row.getString(1))
-                .list();
+                        """).query((row, n) -> row.getString(1)).list();
     }
 
     /** All rows of these trees, and of these instances wherever the table puts them. */
     List<EngineRow> rows(Collection<String> roots, Collection<String> instances) {
-        List<EngineRow> rows = new ArrayList<>(jdbc.sql(
-                        """
+        List<EngineRow> rows = new ArrayList<>(jdbc.sql("""
                         SELECT id, key, definition, about, root, caller, state, begun, ended FROM engine_process
                         WHERE root = ANY (?) OR id = ANY (?) ORDER BY root, begun, id
                         """)
@@ -63,8 +59,7 @@ class StoredHistory {
         Map<String, String> rootOf = new HashMap<>();
         instances.forEach(it -> rootOf.put(it, ""));
         rows.forEach(it -> rootOf.put(it.process(), it.root()));
-        rows.addAll(jdbc.sql(
-                        """
+        rows.addAll(jdbc.sql("""
                         SELECT id, process, key, element, type, called, number, state, reached, gone FROM engine_step
                         WHERE process = ANY (?) ORDER BY process, number, id
                         """)

@@ -37,13 +37,25 @@ public sealed interface BlockedStep {
     }
 
     /** A user task that is open twice. */
-    record Duplicate(String id, String definition, String element, @Nullable UUID initiative, TaskRow row)
-            implements BlockedStep {}
+    record Duplicate(
+            String id,
+            String definition,
+            String element,
+            @Nullable UUID initiative,
+            TaskRow row) implements BlockedStep {}
 
     /** An external task that has failed or timed out. */
-    record External(String id, String definition, String element, @Nullable UUID initiative, String businessKey)
-            implements BlockedStep {}
+    record External(
+            String id,
+            String definition,
+            String element,
+            @Nullable UUID initiative,
+            String businessKey) implements BlockedStep {}
 
     /** A message, a worker's result or the start of a process at which the model failed. */
-    record Other(String id, String definition, String element, @Nullable UUID initiative) implements BlockedStep {}
+    record Other(
+            String id,
+            String definition,
+            String element,
+            @Nullable UUID initiative) implements BlockedStep {}
 }

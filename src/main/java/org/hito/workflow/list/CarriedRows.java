@@ -36,9 +36,10 @@ record CarriedRows(CarriedList list, List<CarriedList.Row> offered) {
     void addWordings(ArrayNode own) {
         if (list.name().filter(it -> !it.holdsOrganisation()).equals(RowNames.field(list.list()))) {
             List<ObjectNode> rows = RowIds.rows(own);
-            list.match(rows, offered).forEach((row, source) -> offered.get(source)
-                    .wordings()
-                    .forEach(rows.get(row).withArrayProperty(PastedRows.OTHER_NAMES)::add));
+            list.match(rows, offered)
+                    .forEach((row, source) -> offered.get(source)
+                            .wordings()
+                            .forEach(rows.get(row).withArrayProperty(PastedRows.OTHER_NAMES)::add));
         }
     }
 

@@ -25,7 +25,10 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ArrayNode;
 
 /** What a page's request asks of one of its lists. The names are those of {@code templates/form/list-additions.html}. */
-record ListRequest(FormField list, MultiValueMap<String, String> params, @Nullable MultipartFile file) {
+record ListRequest(
+        FormField list,
+        MultiValueMap<String, String> params,
+        @Nullable MultipartFile file) {
 
     /** The parameter with the name of the cell into which the user pasted. */
     private static final String CELL = "_cell";

@@ -109,8 +109,7 @@ public class ProcessAnswers {
     /** The answers of the step's last run, whose tasks were all open when the last of them was created. */
     private List<Map<String, Optional<Object>>> ofMembers(String businessKey, MemberAnswers step) {
         return jdbc
-                .sql(
-                        """
+                .sql("""
                         WITH answer AS (
                           SELECT DISTINCT ON (e.task) e.data, t.created, t.done_at
                           FROM inbox_entry e JOIN inbox_task t ON t.id = e.task

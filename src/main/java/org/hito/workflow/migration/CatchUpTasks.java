@@ -77,15 +77,13 @@ class CatchUpTasks {
 
     /** @param instance an SQL expression for the id of an instance, with one parameter */
     private List<OpenTask> query(String instance, String parameter) {
-        return jdbc.sql(
-                        """
+        return jdbc.sql("""
                         SELECT t.id_ AS id, t.proc_inst_id_ AS instance, t.execution_id_ AS execution,
                           t.proc_def_id_ AS definition, t.task_def_key_ AS element
                         FROM act_ru_execution own JOIN act_ru_execution e ON e.root_proc_inst_id_ = own.root_proc_inst_id_
                           JOIN act_ru_task t ON t.proc_inst_id_ = e.id_
                         WHERE own.id_ = %s AND t.priority_ = ? ORDER BY element
-                        """
-                                .formatted(instance))
+                        """.formatted(instance))
                 .params(parameter, CatchUpBehavior.PRIORITY)
                 .query(Rows.of(OpenTask.class))
                 .list();

@@ -111,14 +111,10 @@ class DefinitionSwitch {
     }
 
     private List<Job> jobs(RunningInstance instance) {
-        return jdbc.sql(
-                        """
+        return jdbc.sql("""
                         SELECT j.id_ AS id, d.act_id_ AS element, j.retries_ = 0 AS failed
                         FROM act_ru_job j JOIN act_ru_jobdef d ON d.id_ = j.job_def_id_ WHERE j.process_instance_id_ = ?
-                        """)
-                .param(instance.id())
-                .query(Rows.of(Job.class))
-                .list();
+                        """).param(instance.id()).query(Rows.of(Job.class)).list();
     }
 
     private void record(RunningInstance instance) {

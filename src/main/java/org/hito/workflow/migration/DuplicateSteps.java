@@ -61,7 +61,11 @@ public class DuplicateSteps implements UpgradeStep {
     }
 
     private record OpenTask(
-            String id, String instance, String definition, String execution, @Nullable UUID initiative) {}
+            String id,
+            String instance,
+            String definition,
+            String execution,
+            @Nullable UUID initiative) {}
 
     @Override
     public int number() {
@@ -85,21 +89,16 @@ public class DuplicateSteps implements UpgradeStep {
 
     /** Reports each as an incident. The tasks that nobody has claimed or drafted come first, so that those are the duplicates. */
     private List<Work> search(@Nullable String onlyInstance) {
-        Map<String, List<OpenTask>> byInstance = jdbc
-                .sql(
-                        """
+        Map<String, List<OpenTask>> byInstance =
+                jdbc.sql("""
                         SELECT t.id_ AS id, t.proc_inst_id_ AS instance, t.proc_def_id_ AS definition, t.execution_id_ AS execution, i.initiative
                         FROM act_ru_task t JOIN inbox_task i ON i.id = t.id_ JOIN act_re_procdef d ON d.id_ = t.proc_def_id_
                         WHERE d.version_ > 1 AND EXISTS (SELECT 1 FROM act_hi_actinst a WHERE a.proc_inst_id_ = t.proc_inst_id_
                                                          AND a.act_type_ = 'subProcess' AND a.end_time_ IS NOT NULL)
                           AND t.proc_inst_id_ = coalesce(?, t.proc_inst_id_)
                         ORDER BY i.assignee IS NOT NULL OR EXISTS (SELECT 1 FROM inbox_draft f WHERE f.task = i.id), i.created DESC, i.id
-                        """)
-                .param(onlyInstance)
-                .query(Rows.of(OpenTask.class))
-                .list()
-                .stream()
-                .collect(Collectors.groupingBy(OpenTask::instance));
+                        """).param(onlyInstance).query(Rows.of(OpenTask.class)).list().stream()
+                        .collect(Collectors.groupingBy(OpenTask::instance));
         return byInstance.entrySet().stream()
                 .map(it -> new Work(
                         new JobItem(it.getKey(), it.getValue().get(0).initiative()),

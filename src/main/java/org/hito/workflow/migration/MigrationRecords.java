@@ -16,8 +16,9 @@ class MigrationRecords implements RecordDeclaration {
     record InstanceMigrated(UUID id, RunningInstance instance, String name, int version, Instant at) {}
 
     static final RecordType<InstanceMigrated> INSTANCE = RecordType.<InstanceMigrated>simple(
-                    "instance-migration", "engine_migration", it -> it.instance()
-                            .initiative())
+                    "instance-migration",
+                    "engine_migration",
+                    it -> it.instance().initiative())
             .readableBy(ReadRule.TEAM)
             .listedOn("/initiatives/{id}/diagram/times")
             .events(WorkflowAuditEvents.INITIATIVE_PROCESS_MIGRATED)

@@ -41,8 +41,9 @@ class OutdatedAnswers {
     List<OutdatedAnswer> of(String definition, String businessKey, UUID initiative) {
         CustomVariables read = answers.variables(definition);
         List<OutdatedAnswer> outdated = new ArrayList<>();
-        read.answers().forEach((form, variables) -> entries.newestAbout(businessKey, form)
-                .ifPresent(entry -> outdated.addAll(in(entry, variables, definition))));
+        read.answers()
+                .forEach((form, variables) -> entries.newestAbout(businessKey, form)
+                        .ifPresent(entry -> outdated.addAll(in(entry, variables, definition))));
         for (String name : read.names()) {
             for (CustomVariables.Source source : read.sources(name)) {
                 entries.newestAbout(source.ofInitiative() ? initiative.toString() : businessKey, source.form())

@@ -16,8 +16,7 @@ import org.springframework.stereotype.Component;
 @Component
 public class RunningInstances {
 
-    private static final String FROM =
-            """
+    private static final String FROM = """
              FROM act_ru_variable v
               JOIN act_ru_execution e ON e.id_ = v.execution_id_ AND e.parent_id_ IS NULL AND v.name_ = 'initiativeId'
               JOIN act_re_procdef d ON d.id_ = e.proc_def_id_

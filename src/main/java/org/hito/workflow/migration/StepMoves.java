@@ -72,8 +72,9 @@ public class StepMoves {
                 .findFirst();
         move(
                 task,
-                change -> gateway.ifPresentOrElse(it -> change.startBeforeActivity(it.getId()), () -> step.getOutgoing()
-                        .forEach(it -> change.startTransition(it.getId()))));
+                change -> gateway.ifPresentOrElse(
+                        it -> change.startBeforeActivity(it.getId()),
+                        () -> step.getOutgoing().forEach(it -> change.startTransition(it.getId()))));
     }
 
     /**

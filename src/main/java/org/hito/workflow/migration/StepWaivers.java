@@ -35,11 +35,12 @@ public class StepWaivers implements WaivedSteps {
 
     /** Oldest first. */
     public List<StepWaiver> of(UUID initiative) {
-        return RequestCache.read(new OfInitiative(initiative), () -> jdbc.sql(
-                        "SELECT * FROM inbox_waiver WHERE initiative = ? ORDER BY at, element, id")
-                .param(initiative)
-                .query(Rows.of(StepWaiver.class))
-                .list());
+        return RequestCache.read(
+                new OfInitiative(initiative),
+                () -> jdbc.sql("SELECT * FROM inbox_waiver WHERE initiative = ? ORDER BY at, element, id")
+                        .param(initiative)
+                        .query(Rows.of(StepWaiver.class))
+                        .list());
     }
 
     private record OfInitiative(UUID id) {}
@@ -76,8 +77,7 @@ public class StepWaivers implements WaivedSteps {
                 name,
                 grounds,
                 clock.instant().truncatedTo(ChronoUnit.MICROS));
-        jdbc.sql(
-                        """
+        jdbc.sql("""
                         INSERT INTO inbox_waiver (id, initiative, element, step, grounds, at, business_key)
                         VALUES (?, ?, ?, ?, ?, ?, ?)
                         """)

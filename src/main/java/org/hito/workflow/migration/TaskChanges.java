@@ -37,7 +37,11 @@ class TaskChanges {
     /** @param form empty if the task's release does not have it */
     record OpenTask(TaskRow row, String name, List<String> holders, Optional<FormSchema> form, Optional<Draft> draft) {}
 
-    record Draft(ObjectNode data, UUID savedBy, Timestamp savedAt, @Nullable String mergeState) {}
+    record Draft(
+            ObjectNode data,
+            UUID savedBy,
+            Timestamp savedAt,
+            @Nullable String mergeState) {}
 
     private final TaskOperations tasks;
     private final TaskProjection projection;

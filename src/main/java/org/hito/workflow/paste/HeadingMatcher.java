@@ -71,8 +71,9 @@ final class HeadingMatcher {
         String bare = NameNormaliser.of(StatedUnit.withoutUnit(heading));
         Set<String> words = words(heading);
         return Stream.of(
-                        matches(Closeness.LABEL, it -> NameNormaliser.of(it.label())
-                                .equals(plain)),
+                        matches(
+                                Closeness.LABEL,
+                                it -> NameNormaliser.of(it.label()).equals(plain)),
                         matches(Closeness.LABEL, it -> it.key().equals(known)),
                         matches(Closeness.NEAR, it -> it.key().equalsIgnoreCase(heading)),
                         matches(

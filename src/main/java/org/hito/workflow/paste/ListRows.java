@@ -41,9 +41,10 @@ record ListRows(FormField list, ArrayNode before) {
     /** @param name normalised */
     boolean isCalled(JsonNode row, String name) {
         return nameOf(row).equals(name)
-                || name().stream().anyMatch(field -> row.path(PastedRows.OTHER_NAMES)
-                        .valueStream()
-                        .anyMatch(it -> RowNames.normalised(field, it).equals(name)));
+                || name().stream()
+                        .anyMatch(field -> row.path(PastedRows.OTHER_NAMES)
+                                .valueStream()
+                                .anyMatch(it -> RowNames.normalised(field, it).equals(name)));
     }
 
     /** Whether two rows with one name must be the same row. */

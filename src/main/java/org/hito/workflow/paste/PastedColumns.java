@@ -131,11 +131,12 @@ final class PastedColumns {
                 throw new BadInput("problem.paste-names", field.label(), names(found));
             }
         });
-        rows.name().filter(it -> !columns.containsKey(it)).ifPresent(name -> IntStream.range(
-                        0, sheet.header().size())
-                .filter(it -> !columns.containsValue(it) && holdsNames(it))
-                .findFirst()
-                .ifPresent(it -> columns.put(name, it)));
+        rows.name()
+                .filter(it -> !columns.containsKey(it))
+                .ifPresent(name -> IntStream.range(0, sheet.header().size())
+                        .filter(it -> !columns.containsValue(it) && holdsNames(it))
+                        .findFirst()
+                        .ifPresent(it -> columns.put(name, it)));
         return columns;
     }
 

@@ -86,9 +86,10 @@ final class PastedNumbers {
 
     /** A currency that is not the form's own is asked about. */
     private boolean noteApplies(String currency, Answers answers) {
-        Optional<String> usual = field.currency().or(() -> Optional.ofNullable(currencyField)
-                .flatMap(FormField::preselected)
-                .map(JsonNode::asString));
+        Optional<String> usual = field.currency()
+                .or(() -> Optional.ofNullable(currencyField)
+                        .flatMap(FormField::preselected)
+                        .map(JsonNode::asString));
         if (!field.money() || usual.equals(Optional.of(currency))) {
             return true;
         }

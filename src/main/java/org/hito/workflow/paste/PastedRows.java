@@ -38,7 +38,8 @@ public class PastedRows {
     public record Anchor(int row, String key) {}
 
     /** @param messages the numbers of added and completed rows, and then everything that was not taken or was assumed */
-    public record Result(ArrayNode rows, List<String> messages, @Nullable PasteSource source) {}
+    public record Result(
+            ArrayNode rows, List<String> messages, @Nullable PasteSource source) {}
 
     /**
      * How the user wants a paste to be read.

@@ -142,8 +142,11 @@ public class EarlierAnswers {
         }
 
         private Stream<CarriedList.SourceRows> sourceRows(CarriedList list, boolean fromDrafts) {
-            return list.sources().stream().flatMap(from -> (fromDrafts ? drafted(from) : submitted(from))
-                    .stream().map(it -> at(it, from)).map(it -> new CarriedList.SourceRows(from, it, fromDrafts)));
+            return list.sources().stream()
+                    .flatMap(from -> (fromDrafts ? drafted(from) : submitted(from))
+                            .stream()
+                                    .map(it -> at(it, from))
+                                    .map(it -> new CarriedList.SourceRows(from, it, fromDrafts)));
         }
 
         private Optional<ObjectNode> submitted(String from) {
@@ -156,10 +159,11 @@ public class EarlierAnswers {
             if (source == null) {
                 return inForce.withRowIds(initiative, form);
             }
-            return RequestCache.read(new RecordsOf(initiative, form), () -> Optional.ofNullable(
-                            currentUser.get().person())
-                    .filter(it -> team.has(initiative, it))
-                    .map(it -> source.answers(initiative)));
+            return RequestCache.read(
+                    new RecordsOf(initiative, form),
+                    () -> Optional.ofNullable(currentUser.get().person())
+                            .filter(it -> team.has(initiative, it))
+                            .map(it -> source.answers(initiative)));
         }
 
         /** Records have no drafts. */

@@ -173,12 +173,11 @@ final class BpmnAllowList {
         if (isWorkerMapping(element)) {
             return Stream.empty();
         }
-        Set<String> declaring =
-                switch (name(element)) {
-                    case "camunda.out" -> Set.of("target");
-                    case "camunda.inputParameter", "camunda.outputParameter" -> Set.of("name");
-                    default -> Set.of("camunda.elementVariable");
-                };
+        Set<String> declaring = switch (name(element)) {
+            case "camunda.out" -> Set.of("target");
+            case "camunda.inputParameter", "camunda.outputParameter" -> Set.of("name");
+            default -> Set.of("camunda.elementVariable");
+        };
         return Stream.concat(
                 attributes(element).filter(it -> declaring.contains(name(it))).map(Node::getNodeValue),
                 DomUtils.getChildElements(element).stream().flatMap(BpmnAllowList::declaredVariables));

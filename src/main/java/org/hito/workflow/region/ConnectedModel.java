@@ -36,8 +36,9 @@ public final class ConnectedModel {
         for (IntermediateThrowEvent event : List.copyOf(model.getModelElementsByType(IntermediateThrowEvent.class))) {
             List<IntermediateCatchEvent> targets = linkTargets(event);
             if (targets.size() == 1 && ending("sourceRef", event, flows).isEmpty()) {
-                ending("targetRef", event, flows).forEach(it -> it.getDomElement()
-                        .setAttribute("targetRef", targets.get(0).getId()));
+                ending("targetRef", event, flows)
+                        .forEach(it -> it.getDomElement()
+                                .setAttribute("targetRef", targets.get(0).getId()));
                 event.getParentElement().removeChildElement(event);
             }
         }

@@ -444,16 +444,15 @@ public final class CustomVariables {
         }
         List<Object> options =
                 field.options().stream().<Object>map(FormOption::value).toList();
-        Kind kind =
-                switch (field.type()) {
-                    case NUMBER -> Kind.NUMBER;
-                    case DATE -> Kind.DATE;
-                    // A pattern marks an identifier: a mail address, a phone number or a document number.
-                    case TEXTFIELD -> field.validation().pattern() == null ? Kind.TEXT : null;
-                    // Options that Hito fills in are people and organisations.
-                    case SELECT, RADIO -> options.isEmpty() ? null : Kind.CHOICE;
-                    default -> null;
-                };
+        Kind kind = switch (field.type()) {
+            case NUMBER -> Kind.NUMBER;
+            case DATE -> Kind.DATE;
+            // A pattern marks an identifier: a mail address, a phone number or a document number.
+            case TEXTFIELD -> field.validation().pattern() == null ? Kind.TEXT : null;
+            // Options that Hito fills in are people and organisations.
+            case SELECT, RADIO -> options.isEmpty() ? null : Kind.CHOICE;
+            default -> null;
+        };
         return Optional.ofNullable(kind).map(it -> new Variable(field.key(), it, options, optional));
     }
 

@@ -207,10 +207,11 @@ final class DecisionCheck {
             report("", "dmn-gap");
         }
         if (shipped == null && table.hitPolicy() == HitPolicy.FIRST) {
-            table.rules().forEach(rule -> coverage.covering(number(rule) - 1)
-                    .findFirst()
-                    .ifPresent(it ->
-                            faults.add(ModelFault.notice(file, rule.id(), "dmn-shadowed", number(rule), it + 1))));
+            table.rules()
+                    .forEach(rule -> coverage.covering(number(rule) - 1)
+                            .findFirst()
+                            .ifPresent(it -> faults.add(
+                                    ModelFault.notice(file, rule.id(), "dmn-shadowed", number(rule), it + 1))));
         }
         boolean unique = table.hitPolicy() == HitPolicy.UNIQUE;
         if (unique || table.hitPolicy() == HitPolicy.ANY) {

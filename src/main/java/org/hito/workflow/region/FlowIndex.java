@@ -76,11 +76,14 @@ final class FlowIndex {
                             flows.stream().filter(it -> it.target().equals(id)).count()));
         }
         List<Trigger> all = nodes.values().stream().flatMap(FlowIndex::trigger).toList();
-        triggers = nodes.keySet().stream().collect(Collectors.toMap(id -> id, id -> all.stream()
-                .filter(it -> isWithin(id, it.host())
-                        && !(node(it.event()).element() instanceof StartEvent
-                                && isWithin(id, node(it.event()).scope())))
-                .toList()));
+        triggers = nodes.keySet().stream()
+                .collect(Collectors.toMap(
+                        id -> id,
+                        id -> all.stream()
+                                .filter(it -> isWithin(id, it.host())
+                                        && !(node(it.event()).element() instanceof StartEvent
+                                                && isWithin(id, node(it.event()).scope())))
+                                .toList()));
     }
 
     private static String scope(FlowNode node) {

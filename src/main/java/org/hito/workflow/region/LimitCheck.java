@@ -35,15 +35,17 @@ final class LimitCheck {
     }
 
     Optional<ModelFault> of(Node gateway) {
-        return gap(gateway).or(() -> comparesText(gateway)).or(() -> paths.reads(gateway).stream()
-                .filter(reviews.limited()::contains)
-                .sorted()
-                .flatMap(it ->
-                        shadowed(gateway, it)
-                                .or(() -> fewerApprovals(gateway, it))
-                                .or(() -> anyCurrency(gateway, it))
-                                .stream())
-                .findFirst());
+        return gap(gateway)
+                .or(() -> comparesText(gateway))
+                .or(() -> paths.reads(gateway).stream()
+                        .filter(reviews.limited()::contains)
+                        .sorted()
+                        .flatMap(
+                                it -> shadowed(gateway, it)
+                                        .or(() -> fewerApprovals(gateway, it))
+                                        .or(() -> anyCurrency(gateway, it))
+                                        .stream())
+                        .findFirst());
     }
 
     /** An exclusive gateway takes its first true condition, so {@code amount > 5} after {@code amount > 1} never applies. */
@@ -74,8 +76,10 @@ final class LimitCheck {
     private static boolean meets(Flow flow, String amount, BigDecimal value) {
         return Conditions.evaluate(
                         flow.condition(),
-                        flow.variables().stream().collect(Collectors.toMap(it -> it, it -> Optional.<Object>of(value)
-                                .filter(same -> it.equals(amount)))))
+                        flow.variables().stream()
+                                .collect(Collectors.toMap(
+                                        it -> it,
+                                        it -> Optional.<Object>of(value).filter(same -> it.equals(amount)))))
                 .orElse(false);
     }
 

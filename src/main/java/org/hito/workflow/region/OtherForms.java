@@ -57,10 +57,11 @@ final class OtherForms {
         }
         for (String caller : callers) {
             forms.addAll(before(ModelFiles.id(caller), seen));
-            index(caller).ifPresent(index -> index.nodes().stream()
-                    .filter(step -> index.after(step.id(), it -> false).stream()
-                            .anyMatch(it -> index.behaviour(it).equals(process)))
-                    .forEach(it -> forms.addAll(of(caller, it.element(), false, new HashSet<>()))));
+            index(caller)
+                    .ifPresent(index -> index.nodes().stream()
+                            .filter(step -> index.after(step.id(), it -> false).stream()
+                                    .anyMatch(it -> index.behaviour(it).equals(process)))
+                            .forEach(it -> forms.addAll(of(caller, it.element(), false, new HashSet<>()))));
         }
         return forms;
     }
@@ -68,8 +69,10 @@ final class OtherForms {
     private Set<Form> within(String process, boolean ofInitiative, Set<String> seen) {
         Set<Form> forms = new LinkedHashSet<>();
         if (TaskAssignment.isExtensible(process) && seen.add(process)) {
-            ModelFiles.process(process, files).ifPresent(file -> index(file).ifPresent(index -> index.nodes()
-                    .forEach(it -> forms.addAll(of(file, it.element(), ofInitiative, seen)))));
+            ModelFiles.process(process, files)
+                    .ifPresent(file -> index(file)
+                            .ifPresent(index -> index.nodes()
+                                    .forEach(it -> forms.addAll(of(file, it.element(), ofInitiative, seen)))));
         }
         return forms;
     }

@@ -258,7 +258,8 @@ final class ProcessSimulation {
         while (!ending.isEmpty()) {
             Optional.ofNullable(stuck.remove(ending.pop())).ifPresent(ending::addAll);
         }
-        return stuck.keySet().stream().reduce((first, later) -> later).map(it -> it.tokens()
-                .get(0));
+        return stuck.keySet().stream()
+                .reduce((first, later) -> later)
+                .map(it -> it.tokens().get(0));
     }
 }

@@ -69,8 +69,7 @@ public class DeployedSteps {
     }
 
     public List<Run> runs(Collection<UUID> initiatives) {
-        return jdbc.sql(
-                        """
+        return jdbc.sql("""
                         SELECT DISTINCT ON (about, key) about::uuid AS initiative, key AS process, definition
                         FROM engine_process WHERE about = ANY (?) ORDER BY about, key, ended DESC NULLS FIRST, begun DESC
                         """)

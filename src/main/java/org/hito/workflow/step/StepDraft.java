@@ -16,7 +16,11 @@ import tools.jackson.databind.node.ObjectNode;
  * @param draft the stored draft, or else the initial data
  */
 public record StepDraft(
-        PlannedTask step, @Nullable String task, PreparedForm form, Draft draft, @Nullable StoredDraft stored) {
+        PlannedTask step,
+        @Nullable String task,
+        PreparedForm form,
+        Draft draft,
+        @Nullable StoredDraft stored) {
 
     public @Nullable Instant savedAt() {
         return stored == null ? null : stored.savedAt();

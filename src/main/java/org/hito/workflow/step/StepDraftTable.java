@@ -39,8 +39,7 @@ public class StepDraftTable {
         }
     }
 
-    private static final String REPLACING =
-            """
+    private static final String REPLACING = """
             ON CONFLICT (initiative, part_of, form) DO UPDATE
             SET process_definition = excluded.process_definition, data = excluded.data, merge_state = excluded.merge_state,
               saved_by = excluded.saved_by, saved_at = excluded.saved_at
@@ -62,8 +61,7 @@ public class StepDraftTable {
         if (AsOfTime.read() != null) {
             return List.of();
         }
-        return jdbc.sql(
-                        """
+        return jdbc.sql("""
                         SELECT part_of, form, process_definition, saved_by, saved_at, merge_state
                         FROM inbox_step_draft WHERE initiative = :initiative
                         UNION ALL SELECT coalesce(t.part_of, t.process), t.form, t.process_definition, d.saved_by, d.saved_at, d.merge_state
@@ -83,8 +81,7 @@ public class StepDraftTable {
      * @param except the groups of steps to leave out
      */
     Optional<StoredDraft> ofTeam(UUID initiative, String form, UUID person, List<String> except) {
-        return jdbc.sql(
-                        """
+        return jdbc.sql("""
                         SELECT * FROM (
                           SELECT data, merge_state, saved_by, saved_at, true AS changes_only
                           FROM inbox_step_draft WHERE initiative = :initiative AND form = :form AND part_of <> ALL (:except)
@@ -93,8 +90,7 @@ public class StepDraftTable {
                           WHERE t.business_key = :key AND t.form = :form AND t.state = 'OPEN' AND t.routing IS NULL) drafts
                         WHERE :person IN (SELECT person FROM %s WHERE initiative = :initiative)
                         ORDER BY saved_at DESC LIMIT 1
-                        """
-                                .formatted(Team.TODAY))
+                        """.formatted(Team.TODAY))
                 .param("initiative", initiative)
                 .param("key", initiative.toString())
                 .param("form", form)
@@ -106,13 +102,10 @@ public class StepDraftTable {
 
     /** @param task the step's open task, whose own draft comes first */
     Optional<StoredDraft> find(PlannedTask step, @Nullable String task) {
-        return statement(
-                        step,
-                        """
+        return statement(step, """
                         SELECT data, merge_state, saved_by, saved_at, false AS changes_only FROM inbox_draft WHERE task = :task
                         UNION ALL SELECT data, merge_state, saved_by, saved_at, true FROM inbox_step_draft
-                        """
-                                + OF_STEP + " ORDER BY changes_only LIMIT 1")
+                        """ + OF_STEP + " ORDER BY changes_only LIMIT 1")
                 .param("task", Objects.toString(task, ""))
                 .query(Rows.of(StoredDraft.class))
                 .optional();
@@ -122,8 +115,7 @@ public class StepDraftTable {
     public Map<String, StoredDraft> findAll(UUID initiative, String partOf, Collection<String> tasks) {
         RowMapper<StoredDraft> draft = Rows.of(StoredDraft.class);
         return jdbc
-                .sql(
-                        """
+                .sql("""
                         SELECT t.form, d.data, d.merge_state, d.saved_by, d.saved_at, false AS changes_only
                         FROM inbox_task t JOIN inbox_draft d ON d.task = t.id WHERE t.id = ANY (?)
                         UNION ALL SELECT form, data, merge_state, saved_by, saved_at, true
@@ -155,16 +147,13 @@ public class StepDraftTable {
      * @param ofTeam whether only the team could write it. Otherwise its last writer must be a member
      */
     public void keep(TaskWithdrawn withdrawn, boolean ofTeam) {
-        statement(
-                        PlannedTask.of(withdrawn.task()),
-                        """
+        statement(PlannedTask.of(withdrawn.task()), """
                         WITH moved AS (
                           DELETE FROM inbox_draft WHERE task = :task AND saved_by <> ALL (:remaining)
                             AND (:ofTeam OR saved_by IN (SELECT person FROM %s WHERE initiative = :initiative))
                           RETURNING *)
                         %s SELECT :initiative, :partOf, :form, :definition, data, merge_state, saved_by, saved_at FROM moved %s
-                        """
-                                .formatted(Team.TODAY, INSERT, REPLACING))
+                        """.formatted(Team.TODAY, INSERT, REPLACING))
                 .param("task", withdrawn.task().id())
                 .param("remaining", withdrawn.remaining().toArray(UUID[]::new))
                 .param("ofTeam", ofTeam)

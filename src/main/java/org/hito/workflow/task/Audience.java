@@ -46,8 +46,7 @@ public class Audience {
      * The SQL condition that {@code :person} has the team role or group membership that a key names. It is evaluated row by
      * row, so that a list query can stop early.
      */
-    public static final String HELD =
-            """
+    public static final String HELD = """
             CASE WHEN split_part(%1$s, '@', 1) = 'group' THEN split_part(%1$s, '@', 2)::uuid = ANY (CAST((SELECT :groups) AS uuid[]))
               ELSE (SELECT true FROM hito_past.team_today m WHERE m.initiative = split_part(%1$s, '@', 2)::uuid AND m.person = :person
                 AND m.role = upper(split_part(%1$s, '@', 1)) LIMIT 1) END

@@ -12,7 +12,11 @@ import org.jspecify.annotations.Nullable;
  * @param entered what was submitted in this form before in the same phase, or null
  */
 public record LoadedTask(
-        TaskRow row, List<String> audience, @Nullable String entered, ListIds enteredIds, @Nullable StoredDraft draft) {
+        TaskRow row,
+        List<String> audience,
+        @Nullable String entered,
+        ListIds enteredIds,
+        @Nullable StoredDraft draft) {
 
     /** Whether it cannot be handed over, like a vote or an opinion. */
     public boolean personal() {

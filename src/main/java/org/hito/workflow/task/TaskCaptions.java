@@ -27,7 +27,10 @@ import org.springframework.util.function.SingletonSupplier;
 public class TaskCaptions {
 
     /** @param subject the subject that its process supplies, such as the condition, the firm or the matter being voted on */
-    public record TaskCaption(@Nullable String subject, @Nullable Named project, @Nullable Named initiative) {
+    public record TaskCaption(
+            @Nullable String subject,
+            @Nullable Named project,
+            @Nullable Named initiative) {
 
         /** Joins the parts, most specific first and without repetition. */
         public String said() {

@@ -16,8 +16,7 @@ import org.springframework.stereotype.Component;
 @Component
 public class TaskHolders {
 
-    private static final String FORMER_AUDIENCES =
-            """
+    private static final String FORMER_AUDIENCES = """
             SELECT DISTINCT t.task, key FROM unnest(?::text[]) AS t (task), unnest(coalesce(
               (SELECT f.keys FROM inbox_former_audience f WHERE f.task = t.task AND f.until > past_read() ORDER BY f.until LIMIT 1),
               ARRAY(SELECT a.key FROM inbox_audience a WHERE a.task = t.task))) AS key
@@ -85,13 +84,10 @@ public class TaskHolders {
     }
 
     void release(Collection<UUID> people, String audience) {
-        jdbc.sql(
-                        """
+        jdbc.sql("""
                         UPDATE inbox_task SET assignee = NULL WHERE state = 'OPEN' AND assignee = ANY (?)
                           AND id IN (SELECT task FROM inbox_audience WHERE key = ?)
-                        """)
-                .params(people.toArray(UUID[]::new), audience)
-                .update();
+                        """).params(people.toArray(UUID[]::new), audience).update();
     }
 
     /** Replaces the task's audience and deletes its draft. */
@@ -101,8 +97,7 @@ public class TaskHolders {
 
     /** @param remaining the people who keep their claim and their draft */
     public void changeAudience(String id, Collection<String> keys, Set<UUID> remaining) {
-        jdbc.sql(
-                        """
+        jdbc.sql("""
                         WITH before AS (DELETE FROM inbox_audience WHERE task = :task AND key <> ALL (:keys)),
                           remembered AS (INSERT INTO inbox_former_audience (task, keys)
                             VALUES (:task, ARRAY(SELECT key FROM inbox_audience WHERE task = :task)) ON CONFLICT DO NOTHING),
@@ -121,8 +116,7 @@ public class TaskHolders {
     }
 
     void changeOwner(String businessKey, UUID from, UUID to) {
-        jdbc.sql(
-                        """
+        jdbc.sql("""
                         WITH open AS (SELECT id FROM inbox_task WHERE state = 'OPEN' AND business_key = :key),
                           untaken AS (UPDATE inbox_task SET assignee = NULL WHERE id IN (SELECT id FROM open) AND assignee = :from)
                         UPDATE inbox_audience SET key = :after WHERE key = :before AND task IN (SELECT id FROM open)
@@ -155,15 +149,11 @@ public class TaskHolders {
 
     /** Those who hold or have done another member's task in the same run of this step. */
     public Set<UUID> otherMembers(String id) {
-        return jdbc.sql(
-                        """
+        return jdbc.sql("""
         SELECT coalesce(other.done_by, other.reassigned_to) FROM inbox_task t
         JOIN inbox_task other ON other.business_key = t.business_key AND other.element = t.element AND other.id <> t.id
         WHERE t.id = ? AND t.per_member AND (other.state = 'OPEN' OR other.done_at > t.created)
           AND coalesce(other.done_by, other.reassigned_to) IS NOT NULL
-        """)
-                .param(id)
-                .query(UUID.class)
-                .set();
+        """).param(id).query(UUID.class).set();
     }
 }

@@ -13,40 +13,34 @@ public final class TaskListSql {
     private static final String KEYS = "unnest(CAST((SELECT :keys) AS text[]))";
 
     /** A role's tasks by due date. The unknown limit makes PostgreSQL use the index, however few rows it expects. */
-    private static final String ROWS =
-            """
+    private static final String ROWS = """
             (SELECT * FROM inbox_audience a WHERE split_part(a.key, '@', 1) = held.role AND a.due IS NOT NULL %s
               ORDER BY a.due, a.task LIMIT (SELECT NULL::int))""";
 
     /** A role's tasks on one day, in order. They are few enough to sort before filtering. */
-    private static final String OF_DAY =
-            """
+    private static final String OF_DAY = """
             (SELECT * FROM inbox_audience a WHERE split_part(a.key, '@', 1) = held.role %s
               ORDER BY a.due, a.task OFFSET 0)""";
 
     /** Takes at most one page of tasks per key, and then the first of all these. */
-    private static final String OF_ALL =
-            """
+    private static final String OF_ALL = """
             SELECT t.* FROM inbox_task t WHERE t.id IN (%s) ORDER BY t.due_order, t.id LIMIT :rows
             """;
 
-    private static final String BY_KEY =
-            """
+    private static final String BY_KEY = """
             SELECT first.task FROM %s AS wanted (key) CROSS JOIN LATERAL (
               SELECT a.task FROM inbox_audience a JOIN inbox_task t ON t.id = a.task AND %s
               WHERE a.key = wanted.key AND a.due IS NOT NULL %s ORDER BY a.due, a.task LIMIT :rows) AS first
             """;
 
     /** For a person in too many teams or groups to list, reads each role's tasks until enough of them are the person's. */
-    private static final String BY_ROLE =
-            """
+    private static final String BY_ROLE = """
             SELECT first.task FROM unnest(CAST((SELECT :roles) AS text[])) AS held (role) CROSS JOIN LATERAL (
               SELECT a.task FROM %s a WHERE (SELECT %s FROM inbox_task t WHERE t.id = a.task) AND %s
               ORDER BY a.due, a.task LIMIT :rows) AS first
             """;
 
-    private static final String OF_FEW =
-            """
+    private static final String OF_FEW = """
             SELECT t.* FROM inbox_task t WHERE t.state = 'OPEN' AND NOT t.held AND %s AND %s %s
               AND EXISTS (SELECT 1 FROM inbox_audience a WHERE a.task = t.id AND %s)
             ORDER BY t.due_order, t.id LIMIT :rows
@@ -76,12 +70,11 @@ public final class TaskListSql {
 
     private static String sql(
             Audience.PersonKeys personKeys, boolean ofInitiative, MyTasks.Scope scope, boolean goesOn) {
-        String which =
-                switch (scope) {
-                    case MINE -> MINE;
-                    case AVAILABLE -> AVAILABLE;
-                    case BOTH -> FREE;
-                };
+        String which = switch (scope) {
+            case MINE -> MINE;
+            case AVAILABLE -> AVAILABLE;
+            case BOTH -> FREE;
+        };
         if (ofInitiative || scope == MyTasks.Scope.MINE) {
             return OF_FEW.formatted(
                     ofInitiative ? "t.initiative = :initiative" : MINE,
@@ -101,13 +94,12 @@ public final class TaskListSql {
                SELECT t.* FROM inbox_task t WHERE t.id IN (
                  SELECT its.task FROM unnest(:begins::timestamptz[], :ends::timestamptz[]) AS one (begins, ends) CROSS JOIN LATERAL (%s) AS its)
                ORDER BY t.due_order, t.id
-               """
-                .formatted(first(
-                        personKeys,
-                        "used",
-                        OF_DAY,
-                        "AND a.due >= one.begins AND a.due < one.ends",
-                        FREE + " AND t.form <> ALL (:without)"));
+               """.formatted(first(
+                personKeys,
+                "used",
+                OF_DAY,
+                "AND a.due >= one.begins AND a.due < one.ends",
+                FREE + " AND t.form <> ALL (:without)"));
     }
 
     /** The tasks that are {@linkplain TaskRow#createsInitiative part of a creation phase}. */

@@ -17,7 +17,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class TaskLiveTable {
 
-    private record Names(String task, @Nullable String subject, @Nullable String project) {}
+    private record Names(
+            String task, @Nullable String subject, @Nullable String project) {}
 
     private TaskLiveTable() {}
 
@@ -53,8 +54,7 @@ final class TaskLiveTable {
         return """
                 it.state = 'OPEN' AND NOT it.held AND (it.assignee IS NULL OR it.assignee = :person)
                   AND EXISTS (SELECT 1 FROM inbox_audience a WHERE a.task = it.id AND %s)
-                """
-                .formatted(roles.to("a.key"));
+                """.formatted(roles.to("a.key"));
     }
 
     private static Map<String, Names> names(List<TaskRow> rows, TaskNames names, TaskCaptions captions) {

@@ -103,8 +103,7 @@ public class TaskQueries {
 
     /** Looks up the process per task: for a past date, PostgreSQL would otherwise read all processes. */
     public Set<String> businessKeysPastStep(String element, Collection<String> businessKeys) {
-        return jdbc.sql(
-                        """
+        return jdbc.sql("""
                         SELECT t.business_key FROM inbox_task t
                         JOIN LATERAL (SELECT state FROM engine_process WHERE id = t.process_instance OFFSET 0) p ON true
                         WHERE t.business_key = ANY (?) AND t.element = ? AND p.state IN ('ACTIVE', 'SUSPENDED')
@@ -145,8 +144,7 @@ public class TaskQueries {
 
     /** Returns the tasks opened since a time for the same business key, or for the same initiative and project. */
     public List<TaskRow> openedAfter(TaskRow done, Instant since) {
-        return jdbc.sql(
-                        """
+        return jdbc.sql("""
                         SELECT * FROM inbox_task WHERE state = 'OPEN' AND created >= :since AND (business_key = :key
                           OR initiative = :initiative::uuid AND project IS NOT DISTINCT FROM :project::uuid)
                         ORDER BY due_order, created, id
@@ -168,14 +166,15 @@ public class TaskQueries {
     }
 
     List<MyTasks.ProjectTasks> projects(String process, String key) {
-        return RequestCache.read(new ProjectsOf(process, key), () -> jdbc.sql(
-                        """
+        return RequestCache.read(
+                new ProjectsOf(process, key),
+                () -> jdbc.sql("""
                         SELECT a.project, bool_and(t.state = 'CANCELLED') AS withdrawn FROM inbox_audience a JOIN inbox_task t ON t.id = a.task
                         WHERE a.key = ? AND a.process = ? AND a.project IS NOT NULL GROUP BY a.project
                         """)
-                .params(key, process)
-                .query(Rows.of(MyTasks.ProjectTasks.class))
-                .list());
+                        .params(key, process)
+                        .query(Rows.of(MyTasks.ProjectTasks.class))
+                        .list());
     }
 
     private record ProjectsOf(String process, String key) {}

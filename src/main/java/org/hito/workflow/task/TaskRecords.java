@@ -19,8 +19,7 @@ import org.springframework.stereotype.Component;
 public class TaskRecords implements RecordDeclaration {
 
     /** The draft, and what was last submitted in the same form. */
-    private static final String FILES =
-            """
+    private static final String FILES = """
             SELECT data FROM inbox_draft WHERE task = :task
             UNION ALL SELECT merge_state FROM inbox_draft WHERE task = :task AND merge_state IS NOT NULL
             UNION ALL SELECT concat(s.data, s.merge_state) FROM inbox_task t JOIN inbox_step_draft s USING (initiative, form) WHERE t.id = :task

@@ -32,15 +32,13 @@ public class TaskTable {
     static final Instant NO_DUE = Instant.parse("9999-12-31T00:00:00Z");
 
     /** The condition that the task {@code t} starts with the step's draft {@code s}. It never passes to outsiders alone. */
-    private static final String STARTS_WITH =
-            """
+    private static final String STARTS_WITH = """
             s.initiative = t.initiative AND t.business_key = s.initiative::text AND s.form = t.form
               AND s.part_of = coalesce(t.part_of, t.process) AND NOT t.per_member
               AND (t.routing IS NULL OR EXISTS (
                 SELECT 1 FROM inbox_audience a JOIN %s m ON m.initiative = t.initiative
                 WHERE a.task = t.id AND a.key IN (lower(m.role) || '@' || m.initiative, 'named@' || m.person)))
-            """
-                    .formatted(Team.TODAY);
+            """.formatted(Team.TODAY);
 
     private final JdbcClient jdbc;
     private final InitiativeLocks locks;
@@ -52,9 +50,7 @@ public class TaskTable {
 
     /** Inserts the task and its audience in one statement. A task that opens while its initiative is on hold is on hold too. */
     public void insert(TaskRow task, Collection<String> audience) {
-        statement(
-                        task,
-                        """
+        statement(task, """
                         WITH task AS (
                           INSERT INTO inbox_task (id, process, process_definition, process_instance, business_key, element, form,
                               initiative, project, seat, created, due, due_order, routing, working_days, part_of, state, held)
@@ -66,22 +62,17 @@ public class TaskTable {
                             CASE WHEN project IS NOT NULL THEN process END AS process)
                         INSERT INTO inbox_audience (task, key, due, process, project)
                         SELECT task.id, wanted, task.due, task.process, task.project FROM task, unnest(:audience::text[]) AS wanted
-                        """)
-                .param("audience", audience.toArray(String[]::new))
-                .update();
+                        """).param("audience", audience.toArray(String[]::new)).update();
     }
 
     /** Stores what a task's model determines. A draft of another form is deleted. */
     public void update(TaskRow task) {
-        statement(
-                        task,
-                        """
+        statement(task, """
                         WITH undrafted AS (DELETE FROM inbox_draft d USING inbox_task t WHERE d.task = :id AND t.id = :id AND t.form <> :form)
                         UPDATE inbox_task SET process_definition = :definition, element = :element, form = :form, due = :due,
                           due_order = :dueOrder, routing = nullif(:routing, 'STANDARD'), working_days = :workingDays
                         WHERE id = :id
-                        """)
-                .update();
+                        """).update();
     }
 
     private JdbcClient.StatementSpec statement(TaskRow task, String sql) {
@@ -121,8 +112,9 @@ public class TaskTable {
 
     /** Loads the task with its audience, draft and previous answers in one statement. */
     public Optional<LoadedTask> find(String id) {
-        return RequestCache.read(new One(id), () -> jdbc.sql(
-                        """
+        return RequestCache.read(
+                new One(id),
+                () -> jdbc.sql("""
                         SELECT t.*, d.*, e.data AS entered, e.row_ids,
                           (SELECT array_agg(a.key) FROM inbox_audience a WHERE a.task = t.id) AS audience
                         FROM inbox_task t LEFT JOIN LATERAL (
@@ -135,18 +127,17 @@ public class TaskTable {
                             AND e.business_key = t.business_key AND e.process = t.process AND e.part_of IS NOT DISTINCT FROM t.part_of AND NOT e.per_member
                           ORDER BY e.at DESC, e.id LIMIT 1) e ON true
                         WHERE t.id = ?
-                        """
-                                .formatted(STARTS_WITH))
-                .param(id)
-                .query((row, n) -> new LoadedTask(
-                        ROW.mapRow(row, n),
-                        List.of((String[]) row.getArray("audience").getArray()),
-                        row.getString("entered"),
-                        ListIds.parse(row.getString("row_ids")),
-                        row.getString("data") == null
-                                ? null
-                                : Rows.of(StoredDraft.class).mapRow(row, n)))
-                .optional());
+                        """.formatted(STARTS_WITH))
+                        .param(id)
+                        .query((row, n) -> new LoadedTask(
+                                ROW.mapRow(row, n),
+                                List.of((String[]) row.getArray("audience").getArray()),
+                                row.getString("entered"),
+                                ListIds.parse(row.getString("row_ids")),
+                                row.getString("data") == null
+                                        ? null
+                                        : Rows.of(StoredDraft.class).mapRow(row, n)))
+                        .optional());
     }
 
     private record One(String id) {}
@@ -157,8 +148,7 @@ public class TaskTable {
      */
     public boolean markDone(
             String id, UUID person, Instant at, UUID entry, DeployedForm form, String data, ListIds rowIds) {
-        return jdbc.sql(
-                                """
+        return jdbc.sql("""
                                 WITH done AS (
                                   UPDATE inbox_task SET state = 'DONE', done_at = :at, done_by = :person, assignee = :person
                                   WHERE id = :id AND state = 'OPEN' AND NOT held AND (assignee IS NULL OR assignee = :person)
@@ -173,8 +163,7 @@ public class TaskTable {
                           DELETE FROM inbox_step_draft s USING done t WHERE %s
                         )
                                 SELECT count(*) FROM done
-                                """
-                                        .formatted(STARTS_WITH))
+                                """.formatted(STARTS_WITH))
                         .param("at", Timestamp.from(at))
                         .param("person", person)
                         .param("id", id)
@@ -200,14 +189,12 @@ public class TaskTable {
 
     /** The task's own draft replaces the one that it started with. */
     public void saveDraft(String id, UUID person, Instant at, String data, @Nullable String mergeState) {
-        jdbc.sql(
-                        """
+        jdbc.sql("""
                         WITH used AS (DELETE FROM inbox_step_draft s USING inbox_task t WHERE t.id = ? AND %s)
                         INSERT INTO inbox_draft (task, data, saved_by, saved_at, merge_state) VALUES (?, ?, ?, ?, ?)
                         ON CONFLICT (task) DO UPDATE SET data = excluded.data, saved_by = excluded.saved_by, saved_at = excluded.saved_at,
                           merge_state = excluded.merge_state
-                        """
-                                .formatted(STARTS_WITH))
+                        """.formatted(STARTS_WITH))
                 .params(id, id, data, person, Timestamp.from(at))
                 .param(mergeState)
                 .update();
@@ -227,8 +214,7 @@ public class TaskTable {
     }
 
     void setDue(String process, String businessKey, Instant due) {
-        jdbc.sql(
-                        """
+        jdbc.sql("""
                         UPDATE inbox_task SET due = :due, due_order = :due
                         WHERE state = 'OPEN' AND business_key = :key AND coalesce(part_of, process) = :process AND working_days IS NULL
                         """)

@@ -30,7 +30,9 @@ class SaveView implements InputCommand<None, SaveView.SavedViewInput, SavedView>
     private static final int MAX_VIEWS = 20;
 
     public record SavedViewInput(
-            @Schema(requiredMode = RequiredMode.REQUIRED) @Nullable String name,
+            @Schema(requiredMode = RequiredMode.REQUIRED) @Nullable
+            String name,
+
             @Nullable String type,
             @Nullable UUID initiative,
             TaskListFilter.@Nullable DueWithin due,

@@ -35,8 +35,7 @@ public class SavedViews implements SubjectLoader<SavedView> {
     }
 
     void save(SavedView view) {
-        jdbc.sql(
-                        """
+        jdbc.sql("""
                         INSERT INTO inbox_saved_filter (id, person, name, query) VALUES (?, ?, ?, ?)
                         ON CONFLICT (id) DO UPDATE SET name = excluded.name, query = excluded.query
                         """)

@@ -14,7 +14,8 @@ import org.jspecify.annotations.Nullable;
  * @param type TASK or the kind of a deadline
  * @param scope {@code mine} or {@code available}. Only process tasks can be claimed, so a scope leaves out everything else.
  */
-public record TaskListFilter(String type, @Nullable UUID initiative, @Nullable DueWithin due, String scope) {
+public record TaskListFilter(
+        String type, @Nullable UUID initiative, @Nullable DueWithin due, String scope) {
 
     /** Each period includes what is overdue. */
     public enum DueWithin {

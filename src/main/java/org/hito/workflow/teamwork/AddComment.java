@@ -42,7 +42,9 @@ public class AddComment implements InputCommand<CommentSubject, AddComment.TeamC
      * @param files ids of documents of the initiative
      */
     public record TeamCommentInput(
-            @Schema(requiredMode = RequiredMode.REQUIRED) @Nullable String text,
+            @Schema(requiredMode = RequiredMode.REQUIRED) @Nullable
+            String text,
+
             @Nullable List<String> mentions,
             @Nullable List<String> files) {}
 

@@ -62,12 +62,10 @@ public class Colleagues {
 
     /** The names of the same people in one statement, because every page with a comment form needs them. */
     List<Colleague> mentionable(UUID initiative) {
-        return jdbc.sql(
-                        """
+        return jdbc.sql("""
                         SELECT DISTINCT p.id, p.username, p.display_name FROM %s m JOIN person_view p ON p.id = m.person
                         WHERE m.initiative = ? AND m.role <> 'SERVICE_ACCOUNT' AND p.enabled ORDER BY p.display_name
-                        """
-                                .formatted(Team.TODAY))
+                        """.formatted(Team.TODAY))
                 .param(initiative)
                 .query(Rows.of(Colleague.class))
                 .list();

@@ -8,7 +8,12 @@ import org.jspecify.annotations.Nullable;
  *
  * @param path its page, or null if the record is gone or the current user may not open it
  */
-public record CommentSubject(String kind, UUID id, UUID initiative, String title, @Nullable String path) {
+public record CommentSubject(
+        String kind,
+        UUID id,
+        UUID initiative,
+        String title,
+        @Nullable String path) {
 
     /** The page of the conversation. */
     public String thread() {

@@ -19,8 +19,7 @@ class TeamCommentTable {
 
     private static final Rows<TeamComment> ROW = Rows.of(TeamComment.class);
 
-    private static final String SELECT =
-            """
+    private static final String SELECT = """
             SELECT c.id, c.initiative, c.subject_kind, c.subject, c.subject_title, c.text, c.author, c.at,
               coalesce(c.files, '{}') AS files, p.display_name AS author_name,
               ARRAY(SELECT m.display_name FROM person_view m WHERE m.id = ANY (c.mentioned) ORDER BY 1) AS mentioned_names
@@ -65,8 +64,7 @@ class TeamCommentTable {
     TeamComment add(
             CommentSubject subject, String text, List<UUID> mentioned, List<String> files, UUID author, Instant at) {
         UUID id = UUID.randomUUID();
-        jdbc.sql(
-                        """
+        jdbc.sql("""
                         INSERT INTO inbox_comment (id, initiative, subject_kind, subject, subject_title, text, author, at, mentioned, files)
                         VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?)
                         """)

@@ -25,8 +25,7 @@ class TodoTable {
 
     private static final Rows<Todo> ROW = Rows.of(Todo.class);
 
-    private static final String SELECT =
-            """
+    private static final String SELECT = """
             SELECT t.*, i.name AS initiative_name, a.display_name AS assignee_name, c.display_name AS created_by_name
             FROM %s t JOIN initiative_view i ON i.id = t.initiative
             JOIN person_view a ON a.id = t.assignee JOIN person_view c ON c.id = t.created_by
@@ -118,14 +117,12 @@ class TodoTable {
     }
 
     List<Todo> openOfSteps(Collection<UUID> initiatives, UUID person) {
-        return jdbc.sql(ALL
-                        + """
+        return jdbc.sql(ALL + """
                                 WHERE t.step IS NOT NULL AND NOT t.done AND (t.initiative = ANY (:initiatives) OR t.assignee = :person)
                                   AND i.status NOT IN ('ON_HOLD', 'CLOSED')
                                   AND EXISTS (SELECT 1 FROM %s m WHERE m.initiative = t.initiative AND m.person = :person)
                                 ORDER BY t.due, t.id
-                                """
-                                .formatted(Team.TODAY))
+                                """.formatted(Team.TODAY))
                 .param("initiatives", initiatives.toArray(UUID[]::new))
                 .param("person", person)
                 .query(ROW)

@@ -52,9 +52,12 @@ public class Todos implements SubjectLoader<Todo> {
 
     public Todo get(String id) {
         UUID key = Ids.of(id, NOT_FOUND);
-        return asOfReader.readExisting("inbox_todo", key, () -> table.find(key)
-                .filter(it -> colleagues.mayRead(it.initiative()))
-                .orElseThrow(() -> new NotFound(NOT_FOUND)));
+        return asOfReader.readExisting(
+                "inbox_todo",
+                key,
+                () -> table.find(key)
+                        .filter(it -> colleagues.mayRead(it.initiative()))
+                        .orElseThrow(() -> new NotFound(NOT_FOUND)));
     }
 
     /** The open or the completed to-dos of an initiative, by due date. */

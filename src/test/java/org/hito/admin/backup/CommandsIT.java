@@ -77,8 +77,10 @@ class CommandsIT {
         List<?> gone = new BackupRetentionPolicy(java.time.ZoneOffset.UTC).superfluous(all);
         all.removeAll(gone);
 
-        assertThat(all.subList(0, 7)).as("a week of days").isNotEmpty().allSatisfy(it -> assertThat(it.at())
-                .isAfter(now.minusSeconds(3600 * 24 * 7)));
+        assertThat(all.subList(0, 7))
+                .as("a week of days")
+                .isNotEmpty()
+                .allSatisfy(it -> assertThat(it.at()).isAfter(now.minusSeconds(3600 * 24 * 7)));
         assertThat(all).hasSizeBetween(20, 24);
         assertThat(all.get(all.size() - 1).at()).isBefore(now.minusSeconds(3600L * 24 * 320));
     }

@@ -50,10 +50,7 @@ class ContactFileReadingTest {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
             Segundo apellido;Primer apellido;Segundo nombre;Primer nombre | Peña;Quiroga;María;Inés | Inés María Quiroga Peña
             Nombres;Primer apellido;Segundo apellido | Ana;García;García | Ana García García
             Nombre;Apellidos | Inés Quiroga Peña;QUIROGA PENA | Inés Quiroga Peña

@@ -45,8 +45,7 @@ class InvitationListTest {
     @Test
     void invalidRowsReportTheirErrorsAndValidRowsAreInvited() throws Exception {
         String mail = UUID.randomUUID() + "@ejemplo.org";
-        String read = brought(
-                        """
+        String read = brought("""
                         Comisión regional;;;;
                         Nombres;Apellidos;Cargo;Correo institucional;Rol
                         Ana María;Ruiz;Gerente;%s;Directora, profesional
@@ -55,8 +54,7 @@ class InvitationListTest {
                         Iván;Soto;Jefe;;Tesorero
                         Rosa;Peña;;;Auditoría
                         Total: 5;;;;
-                        """
-                                .formatted(mail, mail))
+                        """.formatted(mail, mail))
                 .andExpect(status().isCreated())
                 .andExpect(jsonPath("$.ready[*].displayName")
                         .value(org.hamcrest.Matchers.contains("Ana María Ruiz", "Rosa Peña")))
@@ -231,17 +229,15 @@ class InvitationListTest {
     @Test
     void aListStoredByAnEarlierVersionStillOpens(@Autowired JdbcTemplate jdbc) throws Exception {
         UUID id = UUID.randomUUID();
-        jdbc.execute(
-                """
+        jdbc.execute("""
                 CREATE TEMPORARY TABLE invitation_list AS
                 SELECT '%s'::uuid AS id, id AS brought_by, 'lista.xlsx' AS file_name, past_change() AS at,
                   ARRAY['Cargo', 'Quién'] AS header, ARRAY['', 'NAME'] AS columns,
                   '[{"number":4,"cells":["a;\\"b","Úrsula Vélez"]}]' AS lines
                 FROM person WHERE id = '%s';
-                """
-                                .formatted(id, as.view("admin").id())
-                        + new ClassPathResource("db/migration/V1330__identity_lists_as_uploads.sql")
-                                .getContentAsString(StandardCharsets.UTF_8));
+                """.formatted(id, as.view("admin").id())
+                + new ClassPathResource("db/migration/V1330__identity_lists_as_uploads.sql")
+                        .getContentAsString(StandardCharsets.UTF_8));
 
         mvc.perform(get("/api/invitation-lists/" + id).with(as.person("admin")))
                 .andExpect(jsonPath("$.ready[0].displayName").value("Úrsula Vélez"))

@@ -180,8 +180,9 @@ class DatabaseOutageIT {
             engine.shutdown();
         }
 
-        assertThat(output.getAll().substring(logged).lines()).singleElement().satisfies(line -> assertThat(line)
-                .contains("The database is unreachable"));
+        assertThat(output.getAll().substring(logged).lines())
+                .singleElement()
+                .satisfies(line -> assertThat(line).contains("The database is unreachable"));
     }
 
     @Test

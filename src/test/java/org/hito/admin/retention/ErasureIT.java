@@ -383,14 +383,10 @@ class ErasureIT {
 
         send(204, "admin", post("/api/people/" + person + "/erasure"), "{\"ground\":\"REQUEST\"}");
 
-        assertThat(jdbc.sql(
-                                """
+        assertThat(jdbc.sql("""
                                 SELECT d ->> 'role' FROM audit_entry e JOIN audit_value v USING (stream, seq) CROSS JOIN LATERAL audit_readable(v.data) d
                                 WHERE e.event = 'identity.role-taken' AND d ->> 'person' = ? ORDER BY 1
-                                """)
-                        .param(person.toString())
-                        .query(String.class)
-                        .list())
+                                """).param(person.toString()).query(String.class).list())
                 .containsExactly("PROFESSIONAL", "SECRETARY");
         assertThat(tablesWith(mark)).as("those entries do not name the person").isEmpty();
     }

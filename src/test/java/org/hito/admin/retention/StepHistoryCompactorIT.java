@@ -83,9 +83,10 @@ class StepHistoryCompactorIT {
 
         clock.moveTo(now.plus(Duration.ofDays(731)));
         UUID admin = as.view("admin").id();
-        UUID hold = community.as(admin, () -> commands.run(
-                        SetRetentionHold.class, Target.NONE, new SetRetentionHold.NewHold(null, "Caso 12"))
-                .id());
+        UUID hold = community.as(
+                admin,
+                () -> commands.run(SetRetentionHold.class, Target.NONE, new SetRetentionHold.NewHold(null, "Caso 12"))
+                        .id());
         steps.compact();
         assertThat(count("engine_kept_process"))
                 .as("while a case holds everything")
@@ -186,14 +187,10 @@ class StepHistoryCompactorIT {
 
     /** Returns a digest of the audit entries before that time, including their values. */
     private String auditLog(Instant until) {
-        return jdbc.sql(
-                        """
+        return jdbc.sql("""
                         SELECT count(*) || ' ' || md5(string_agg(encode(e.hash, 'hex') || coalesce(v.data, ''), '' ORDER BY e.stream, e.seq))
                         FROM audit_entry e LEFT JOIN audit_value v USING (stream, seq) WHERE e.at < ?
-                        """)
-                .param(Timestamp.from(until))
-                .query(String.class)
-                .single();
+                        """).param(Timestamp.from(until)).query(String.class).single();
     }
 
     private long ended() {

@@ -46,10 +46,7 @@ class QuestionnaireTest {
             row(null, "LOCAL", "0", "EUR", "2026-03-30T15:00:00Z"));
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
                     measure: count                                                                      | 4 | 4
                     measure: count, where: {at: {min: today-12m, max: today}}                           | 2 | 2
                     measure: count, where: {at: 2027-03-31}                                             | 1 | 1
@@ -74,10 +71,7 @@ class QuestionnaireTest {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
                     mesure: count                               | mesure       | measure
                     measure: total                              | measure      | distinct
                     measure: sum                                | measure      | column
@@ -122,8 +116,7 @@ class QuestionnaireTest {
 
     @Test
     void aDamagedFileGivesAQuestionnaireOrItsErrors() {
-        String valid =
-                """
+        String valid = """
                 id: own
                 title: {es: Ayudas, en: Grants}
                 items:

@@ -183,8 +183,7 @@ class RedFlagsTest {
     void similarPaymentsLoggedByEarlierVersionsAreFlaggedSeparately() {
         String contribution = contribution().substring(CONTRIBUTIONS.length() + 1);
         for (String payee : List.of("Papelería Tres", "Hilos del Sur")) {
-            jdbc.sql(
-                            """
+            jdbc.sql("""
                             INSERT INTO contribution_movement (id, contribution, kind, day, amount, concept, payee, evidence, told_by, recorded_at)
                             VALUES (gen_random_uuid(), CAST(? AS uuid), 'SPENT', '2026-01-02', 5, 'Papel', ?, CAST(? AS text[]), 'spend-contribution', ?)
                             """)
@@ -211,13 +210,10 @@ class RedFlagsTest {
 
     /** Creates a received contribution from which money can be spent. */
     private String contribution() {
-        String made = send(
-                CONTRIBUTIONS,
-                """
+        String made = send(CONTRIBUTIONS, """
                 {"data":{"initiative":"%s","project":"INITIATIVE","contributor":"Hilos del Sur S.A.S.","source":"PRIVATE","form":"CASH","amount":900,
                  "currency":"COP","due":"2031-01-15","purpose":"Estudios","signed":true}}
-                """
-                        .formatted(stage.initiative()));
+                """.formatted(stage.initiative()));
         String contribution = CONTRIBUTIONS + "/" + JsonPath.read(made, "$.id");
         send(contribution + "/receipts", movement("Llegó", ""));
         return contribution;
@@ -283,8 +279,7 @@ class RedFlagsTest {
             wrote(
                     stage.director(),
                     entry("project.gate-decided").with("project", project).with("decision", "GO"));
-            jdbc.sql(
-                            """
+            jdbc.sql("""
                             INSERT INTO inbox_task (id, process, process_definition, process_instance, business_key, element, form,
                               project, created, due, due_order, state, done_at)
                             SELECT :id, 'project-gate', '', '', :id, 'UserTask_DecideGate', 'decide-gate', CAST(:id AS uuid),

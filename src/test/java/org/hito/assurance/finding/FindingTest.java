@@ -27,8 +27,7 @@ import org.springframework.test.web.servlet.request.MockHttpServletRequestBuilde
 @ExtendWith(SendsTwice.class)
 class FindingTest {
 
-    private static final String WRITTEN =
-            """
+    private static final String WRITTEN = """
             {"data":{"title":"Falta un recibo","words":"El gasto de marzo no tiene recibo","owner":"%s","due":"2199-03-01","entry":%s}}
             """;
 

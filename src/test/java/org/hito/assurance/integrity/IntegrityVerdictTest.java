@@ -115,11 +115,7 @@ class IntegrityVerdictTest {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            quoteCharacter = '"',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
                     started  | UPDATE act_hi_actinst SET start_time_ = start_time_ - interval '9 days' WHERE id_ = ?
                     ended    | UPDATE act_hi_actinst SET end_time_ = end_time_ + interval '1 millisecond' WHERE id_ = ?
                     state    | UPDATE act_hi_actinst SET act_inst_state_ = 2 WHERE id_ = ?
@@ -127,13 +123,10 @@ class IntegrityVerdictTest {
                     inserted | UPDATE act_hi_actinst SET id_ = 'forged', start_time_ = '2020-01-01' WHERE id_ = ?
                     """)
     void aFalsifiedStepIsNamedOnTheDiagramAndTimesPages(String field, String change) {
-        String step = jdbc.queryForObject(
-                """
+        String step = jdbc.queryForObject("""
                 SELECT to_jsonb(s)::text FROM act_hi_actinst s JOIN act_hi_procinst p ON p.id_ = s.root_proc_inst_id_
                 WHERE p.business_key_ = ? AND s.act_type_ = 'userTask' AND s.end_time_ IS NOT NULL LIMIT 1
-                """,
-                String.class,
-                stage.initiative().toString());
+                """, String.class, stage.initiative().toString());
         String id = JsonPath.read(step, "$.id_");
         String times = initiative + "/diagram/times";
         assertThat(page(auditor, initiative + "/diagram")).doesNotContain(PAGE_WARNING, "no puede probar");
@@ -181,13 +174,10 @@ class IntegrityVerdictTest {
     }
 
     private int entriesOfSteps() {
-        return jdbc.queryForObject(
-                """
+        return jdbc.queryForObject("""
                 SELECT count(*) FROM audit_entry e JOIN engine_process p ON strpos(e.leaf, p.id) > 0
                 WHERE e.stream = 'system' AND e.event = 'audit.steps-recorded' AND p.about = ? AND p.caller IS NULL
-                """,
-                Integer.class,
-                stage.initiative().toString());
+                """, Integer.class, stage.initiative().toString());
     }
 
     private void changeBallots(UUID round, String vote) {

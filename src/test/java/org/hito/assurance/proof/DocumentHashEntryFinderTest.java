@@ -46,8 +46,10 @@ class DocumentHashEntryFinderTest {
         submitted(4, "two", List.of(paper("Informe", SAME)));
 
         assertThat(seals.given.get(SAME))
-                .extracting(SubmittedDocument::item, SubmittedDocument::name, it -> it.place()
-                        .at())
+                .extracting(
+                        SubmittedDocument::item,
+                        SubmittedDocument::name,
+                        it -> it.place().at())
                 .containsExactly(
                         tuple("one", "Informe", "data/papers/0/sha256"),
                         tuple("one", "Costos y/o plazos", "data/papers/2/sha256"),

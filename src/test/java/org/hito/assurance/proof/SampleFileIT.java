@@ -54,9 +54,11 @@ class SampleFileIT {
                 get("/api" + DRAWN + "dos mil").with(as.person("auditor")).locale(Locale.ENGLISH));
         UnpackedProof sample = UnpackedProof.of(first, folder.resolve("first"));
         UnpackedProof later = UnpackedProof.of(again, folder.resolve("again"));
-        assertThat(sample.files()).isEqualTo(later.files()).isNotEmpty().allSatisfy(it -> assertThat(
-                        later.folder().resolve(it))
-                .hasSameBinaryContentAs(sample.folder().resolve(it)));
+        assertThat(sample.files())
+                .isEqualTo(later.files())
+                .isNotEmpty()
+                .allSatisfy(it -> assertThat(later.folder().resolve(it))
+                        .hasSameBinaryContentAs(sample.folder().resolve(it)));
         assertThat(again).isEqualTo(first);
         assertThat(sample.text("index.html"))
                 .contains("Muestra «dos mil»", "3 de las", "001/index.html", "003/index.html")

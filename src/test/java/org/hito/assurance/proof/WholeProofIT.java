@@ -90,8 +90,7 @@ class WholeProofIT {
                         * jdbc.queryForObject(
                                 "SELECT count(DISTINCT item) FROM council_round WHERE status <> 'OPEN'",
                                 Integer.class));
-        List<Map<String, Object>> undecided = jdbc.queryForList(
-                """
+        List<Map<String, Object>> undecided = jdbc.queryForList("""
                 SELECT DISTINCT ON (r.item) r.id, count(*) OVER (PARTITION BY r.item) AS votes FROM council_round r
                 WHERE r.status <> 'OPEN' AND NOT EXISTS (SELECT 1 FROM council_round d WHERE d.item = r.item AND d.status = 'CLOSED')
                 ORDER BY r.item, r.closed_at DESC
@@ -109,8 +108,7 @@ class WholeProofIT {
                 .isNotEmpty()
                 .allSatisfy(page -> assertThat(proof.text(page).split("Solicitud al consejo", -1))
                         .hasSameSizeAs(proof.text(page).split("votación terminada el", -1)));
-        List<Map<String, Object>> attached = jdbc.queryForList(
-                """
+        List<Map<String, Object>> attached = jdbc.queryForList("""
                 SELECT r.id AS round, f.id AS file FROM creation_dossier d JOIN council_round r ON r.item = d.item
                 JOIN document f ON position('"' || f.id || '"' IN d.content) > 0
                 """);
@@ -181,8 +179,7 @@ class WholeProofIT {
 
     @Test
     void theIndexOfADecisionNamesTheSubstituteWhoVoted() throws Exception {
-        Map<String, Object> voted = jdbc.queryForMap(
-                """
+        Map<String, Object> voted = jdbc.queryForMap("""
                 SELECT b.round, p.display_name AS name FROM council_ballot b
                 JOIN council_round_seat s ON s.round = b.round AND s.seat = b.seat AND s.substitute = b.person
                 JOIN council_round r ON r.id = b.round AND r.outcome IS NOT NULL JOIN person p ON p.id = b.person
@@ -198,8 +195,7 @@ class WholeProofIT {
     /** The index shows the question put to the council and how votes were cast, as the round's page does. */
     @Test
     void theIndexOfADecisionSaysWhatWasAskedAndHowVotesWereGiven() throws Exception {
-        Map<String, Object> shown = jdbc.queryForMap(
-                """
+        Map<String, Object> shown = jdbc.queryForMap("""
                 SELECT r.id, r.text FROM council_round r JOIN council_item i ON i.id = r.item
                 WHERE r.outcome IS NOT NULL AND NOT i.secret
                   AND EXISTS (SELECT 1 FROM council_ballot b WHERE b.round = r.id AND b.way = 'HAND' AND b.withdrawn_at IS NULL)
@@ -218,8 +214,7 @@ class WholeProofIT {
     /** The index shows the condition, its status, its deadline, and the evidence with its files. */
     @Test
     void theIndexOfADecisionNamesItsConditions() throws Exception {
-        Map<String, Object> met = jdbc.queryForMap(
-                """
+        Map<String, Object> met = jdbc.queryForMap("""
                 SELECT round, text, shown, evidence FROM council_condition
                 WHERE status = 'MET' AND shown IS NOT NULL ORDER BY length(evidence) DESC, id LIMIT 1
                 """);
@@ -251,13 +246,11 @@ class WholeProofIT {
     private long heldWith(int dossiers) {
         return Objects.requireNonNull(new TransactionTemplate(transactions).execute(status -> {
             status.setRollbackOnly();
-            jdbc.update(
-                    """
+            jdbc.update("""
                     INSERT INTO creation_dossier (id, initiative, phase, round, item, content, sha256, at)
                     SELECT gen_random_uuid(), (SELECT id FROM initiative WHERE demo LIMIT 1), 'STRATEGY', 1000 + n, gen_random_uuid(),
                       repeat('0123456789abcdef', 131072), '', past_change() FROM generate_series(1, ?) n
-                    """,
-                    dossiers);
+                    """, dossiers);
             ProofContents gathered = proofContentsLoader.of(everything());
             assertThat(gathered.scope().dossiers()).hasSizeGreaterThan(dossiers);
             long held = RetainedSize.by(gathered);
@@ -281,8 +274,7 @@ class WholeProofIT {
 
     @Test
     void proofOfEveryDecisionKindContainsVotesDocumentsFormsAndModels() throws Exception {
-        List<Map<String, Object>> decisions = jdbc.queryForList(
-                """
+        List<Map<String, Object>> decisions = jdbc.queryForList("""
                 SELECT DISTINCT ON (i.kind, i.phase) r.id, i.id AS item, i.kind, i.papers::text, caller.key AS caller,
                   (SELECT count(*) FROM council_ballot b JOIN council_round o ON o.id = b.round WHERE o.item = i.id) AS ballots
                 FROM council_item i JOIN council_round r ON r.item = i.id JOIN engine_process p ON p.about = i.id::text

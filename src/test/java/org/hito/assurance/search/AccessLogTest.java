@@ -137,14 +137,9 @@ class AccessLogTest {
     }
 
     private List<String> logged(String event, UUID actor, String field) {
-        return jdbc.queryForList(
-                """
+        return jdbc.queryForList("""
                 SELECT audit_readable(v.data) ->> ? FROM audit_entry e JOIN audit_value v USING (stream, seq)
                 WHERE e.stream = 'system' AND e.event = ? AND e.actor = ? ORDER BY e.seq
-                """,
-                String.class,
-                field,
-                event,
-                actor);
+                """, String.class, field, event, actor);
     }
 }

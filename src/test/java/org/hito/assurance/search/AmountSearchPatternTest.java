@@ -71,8 +71,9 @@ class AmountSearchPatternTest {
                 "US$ 42.000.000"
             })
     void currencyNextToAnAmountIsIgnored(String typed) {
-        assertThat(parts(typed)).hasSize(1).allSatisfy(it -> assertThat(it.amount())
-                .isEqualTo(AmountSearchPattern.pattern("42.000.000", ',')));
+        assertThat(parts(typed))
+                .hasSize(1)
+                .allSatisfy(it -> assertThat(it.amount()).isEqualTo(AmountSearchPattern.pattern("42.000.000", ',')));
         assertThat(parts("en pesos"))
                 .extracting(AuditSearchTextParser.Part::plain)
                 .containsExactly("pesos");

@@ -88,10 +88,10 @@ class AuditSearchTest {
                 .forEach(it -> sentences.put(it.get("event"), it.get("summary")));
 
         assertThat(sentences).containsKeys("task.created", "council.ballot-cast", "initiative.milestone-submitted");
-        sentences.forEach(
-                (event, sentence) -> assertThat(events(read(200, auditor, SEARCH + typed("«" + sentence + "»"))))
-                        .as(sentence)
-                        .contains(event));
+        sentences.forEach((event, sentence) -> assertThat(
+                        events(read(200, auditor, SEARCH + typed("«" + sentence + "»"))))
+                .as(sentence)
+                .contains(event));
     }
 
     /** A rejected request is logged only by its URL, which may identify a round by id or have further path segments. */

@@ -109,8 +109,9 @@ class OcelExportIT {
                 .allMatch(it -> it.matches("[\\d-]{10}T\\d\\d:\\d\\d:\\d\\d\\.\\d{3}Z"));
         assertThat(log.path("events")).isNotEmpty().allSatisfy(it -> {
             assertThat(OffsetDateTime.parse(it.path("time").asString())).isNotNull();
-            assertThat(it.path("relationships").valueStream().map(to -> to.path("objectId")
-                            .asString()))
+            assertThat(it.path("relationships")
+                            .valueStream()
+                            .map(to -> to.path("objectId").asString()))
                     .isNotEmpty()
                     .isSubsetOf(objects);
         });

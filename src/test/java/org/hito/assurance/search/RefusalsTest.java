@@ -88,14 +88,11 @@ class RefusalsTest {
     @Test
     void deniedTaskIsDescribedWithTheNameOfItsInitiative() {
         CreationFixture.Stage stage = fixture.registered();
-        Map<String, Object> task = jdbc.sql(
-                        """
+        Map<String, Object> task =
+                jdbc.sql("""
                         SELECT t.id, n.name FROM inbox_task t JOIN initiative n ON n.id = t.initiative
                         WHERE t.initiative = ? ORDER BY t.created, t.id LIMIT 1
-                        """)
-                .param(stage.initiative())
-                .query()
-                .singleRow();
+                        """).param(stage.initiative()).query().singleRow();
         UUID stranger = fixture.person("hasty", "DIRECTOR");
         Answer.of(mvc, 404, get("/api/tasks/" + task.get("id")).with(as.person(stranger)));
 

@@ -46,9 +46,7 @@ class DeclarationsTest {
     void everyColumnThatReferencesAnOrganisationIsDeclared() {
         assertThat(types.all(OrganisationColumn.class))
                 .extracting(it -> it.table() + "." + it.column())
-                .containsExactlyInAnyOrderElementsOf(
-                        texts(
-                                """
+                .containsExactlyInAnyOrderElementsOf(texts("""
                                 SELECT conrelid::regclass || '.' || attname
                                 FROM pg_constraint JOIN pg_attribute ON attrelid = conrelid AND attnum = ANY (conkey)
                                 WHERE contype = 'f' AND confrelid = 'organisation'::regclass
@@ -74,11 +72,14 @@ class DeclarationsTest {
 
         assertThat(lookup.titles(List.of(unknown))).isEmpty();
         assertThat(files.pageOf(unknown, unknown.toString())).isEmpty();
-        assertThat(types.all()).isNotEmpty().allSatisfy(it -> assertThat(lookup.initiative(it, unknown))
-                .isEmpty());
-        assertThat(types.all(Evidence.class)).isNotEmpty().allSatisfy(it -> assertThat(
-                        texts("SELECT initiative::text || files::text FROM (%s) it LIMIT 0".formatted(it.query())))
-                .isEmpty());
+        assertThat(types.all())
+                .isNotEmpty()
+                .allSatisfy(it -> assertThat(lookup.initiative(it, unknown)).isEmpty());
+        assertThat(types.all(Evidence.class))
+                .isNotEmpty()
+                .allSatisfy(it -> assertThat(texts(
+                                "SELECT initiative::text || files::text FROM (%s) it LIMIT 0".formatted(it.query())))
+                        .isEmpty());
         assertThat(types.all(PageContent.class))
                 .filteredOn(it -> it.query() != null)
                 .isNotEmpty()

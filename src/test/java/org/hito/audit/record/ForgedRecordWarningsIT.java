@@ -208,8 +208,10 @@ class ForgedRecordWarningsIT {
         String warning = texts.getMessage("portfolio.difference.here.auditor", null, Locale.forLanguageTag("es"));
         expect(type, "/", "href=\"" + found.path() + "\"");
         List<String> pages = new ArrayList<>(List.of(found.path()));
-        new AuditStream(found.stream()).initiative().ifPresent(id -> type.all(Aspect.InitiativeSection.class)
-                .forEach(it -> pages.add(it.path().replace("{id}", id.toString()))));
+        new AuditStream(found.stream())
+                .initiative()
+                .ifPresent(id -> type.all(Aspect.InitiativeSection.class)
+                        .forEach(it -> pages.add(it.path().replace("{id}", id.toString()))));
         for (String page : pages) {
             expect(type, page, warning);
             if (open("/api" + page).getStatus() == 200) {

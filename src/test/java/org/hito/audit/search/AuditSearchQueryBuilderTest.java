@@ -27,17 +27,13 @@ class AuditSearchQueryBuilderTest {
     @ParameterizedTest
     @CsvSource({"0, 1", "2, 1", "40, 1", "5500, 1", "8000, 1", "0, 300", "2, 300", "5500, 300"})
     void searchByIdOrTermReturnsTheNewestMatches(int having, int ids) {
-        jdbc.sql(
-                        """
+        jdbc.sql("""
                         INSERT INTO audit_word (stream, seq, at, event, words, about)
                         SELECT :stream, n, timestamptz '1990-01-01' + n * interval '1 second', 'a.b',
                           CASE WHEN n <= :having AND n % 2 = 0 THEN 'un xilofono' ELSE 'otro' END,
                           CASE WHEN n <= :having AND n % 2 = 1 THEN ARRAY['a', 'thing'] ELSE ARRAY['a'] END
                         FROM generate_series(1, 8000) n
-                        """)
-                .param("stream", STREAM)
-                .param("having", having)
-                .update();
+                        """).param("stream", STREAM).param("having", having).update();
         AuditSearchQueryBuilder finder = new AuditSearchQueryBuilder();
         finder.within("w.stream = " + finder.value(STREAM));
         finder.about(
@@ -61,8 +57,7 @@ class AuditSearchQueryBuilderTest {
         "8000, true"
     })
     void searchBySubqueryOfIdsReturnsTheNewestMatches(int having, boolean withWord) {
-        jdbc.sql(
-                        """
+        jdbc.sql("""
                         INSERT INTO audit_word (stream, seq, at, event, words, about)
                         SELECT :stream, n, timestamptz '1990-01-01' + n * interval '1 second', 'a.b', 'un xilofono',
                           ARRAY['a', 'a.b', '', md5('other')::uuid::text, md5((CASE WHEN n <= :having THEN n % 3 ELSE 3 END)::text)::uuid::text]
@@ -86,15 +81,11 @@ class AuditSearchQueryBuilderTest {
     @ParameterizedTest
     @CsvSource({"0, false", "3, false", "300, false", "3, true", "300, true"})
     void searchByKindReturnsTheNewestMatchesOfAllItsEvents(int having, boolean withWord) {
-        jdbc.sql(
-                        """
+        jdbc.sql("""
                         INSERT INTO audit_word (stream, seq, at, event, words, about)
                         SELECT :stream, n, timestamptz '1990-01-01' + n / 4 * interval '1 second', event, 'un xilofono', audit_about(event, NULL, '', '')
                         FROM generate_series(1, 600) n, LATERAL (SELECT CASE WHEN n <= :having THEN 'a.' || n % 2 ELSE 'ab.0' END) it (event)
-                        """)
-                .param("stream", STREAM)
-                .param("having", having)
-                .update();
+                        """).param("stream", STREAM).param("having", having).update();
 
         for (List<String> kinds : List.of(List.of("a"), List.of("a.0", "a.1"), List.of("a", "a.1"))) {
             AuditSearchQueryBuilder finder = new AuditSearchQueryBuilder();

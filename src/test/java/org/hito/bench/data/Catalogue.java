@@ -16,8 +16,7 @@ import java.util.Map;
  */
 final class Catalogue {
 
-    private static final String COLUMNS =
-            """
+    private static final String COLUMNS = """
             SELECT format('%I.%I', n.nspname, t.relname), a.attname, format_type(a.atttypid, NULL), a.attnum
             FROM pg_class t JOIN pg_namespace n ON n.oid = t.relnamespace JOIN pg_attribute a ON a.attrelid = t.oid
             WHERE t.relkind = 'r' AND n.nspname IN ('public', 'hito_was')
@@ -25,8 +24,7 @@ final class Catalogue {
             ORDER BY n.nspname DESC, t.relname, a.attnum
             """;
 
-    private static final String INDEXES =
-            """
+    private static final String INDEXES = """
             SELECT format('%I.%I', n.nspname, t.relname), i.indkey::text, i.indisprimary
             FROM pg_index i JOIN pg_class t ON t.oid = i.indrelid JOIN pg_namespace n ON n.oid = t.relnamespace
             WHERE i.indisunique AND i.indexprs IS NULL AND n.nspname IN ('public', 'hito_was')

@@ -39,8 +39,7 @@ final class CopiedAuditLog {
             "portfolio_clue_looked");
 
     /** People, bodies and seats are not copied, even those of an initiative, so the entries that add them are left out. */
-    private static final String ENTRIES =
-            """
+    private static final String ENTRIES = """
             SELECT e.stream, e.seq, e.at::text, e.actor_kind, e.actor::text, e.event, e.leaf, v.salt, v.data
             FROM audit_entry e JOIN audit_value v USING (stream, seq)
             WHERE e.event NOT IN ('council.body-added', 'council.seat-added') AND e.event NOT LIKE 'identity.firm-account-%' ORDER BY e.stream, e.seq
@@ -58,8 +57,7 @@ final class CopiedAuditLog {
      * Builds the search index, which would take the application ten minutes after its start with the indexes in place. It
      * uses a new table, because PostgreSQL fills only new tables on all cores.
      */
-    private static final String WORDS =
-            """
+    private static final String WORDS = """
             CREATE UNLOGGED TABLE copied_word AS
             SELECT e.stream, e.seq, e.at, e.event, audit_words(v.data) AS words, audit_about(e.event, e.actor, e.stream, v.data) AS about
             FROM audit_entry e LEFT JOIN audit_value v USING (stream, seq);

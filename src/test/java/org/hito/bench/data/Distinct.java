@@ -63,8 +63,9 @@ final class Distinct {
                 others.put(place, other);
                 String said =
                         "\"%s\":%s".formatted(line.table().columns().get(place).name(), line.cells()[place]);
-                line.key().forEach(it -> changed.computeIfAbsent(it, id -> new HashMap<>())
-                        .put(said, other));
+                line.key()
+                        .forEach(it -> changed.computeIfAbsent(it, id -> new HashMap<>())
+                                .put(said, other));
             }
         }
         return others;

@@ -161,8 +161,10 @@ public final class GrowingPages {
                         "/retention",
                         ERASURE));
         for (String reader : List.of("director", "auditor", "chair", "professional", "admin")) {
-            pages.merge(reader, BODIES, (one, other) -> Stream.concat(one.stream(), other.stream())
-                    .toList());
+            pages.merge(
+                    reader,
+                    BODIES,
+                    (one, other) -> Stream.concat(one.stream(), other.stream()).toList());
         }
         return pages;
     }

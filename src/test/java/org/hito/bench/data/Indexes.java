@@ -10,8 +10,7 @@ import java.util.List;
 /** Drops and recreates the indexes that enforce no constraint, which is faster than maintaining them during a bulk load. */
 final class Indexes {
 
-    private static final String PLAIN =
-            """
+    private static final String PLAIN = """
             SELECT format('DROP INDEX %I.%I', n.nspname, c.relname), pg_get_indexdef(c.oid)
             FROM pg_index i JOIN pg_class c ON c.oid = i.indexrelid JOIN pg_namespace n ON n.oid = c.relnamespace
             WHERE n.nspname IN ('public', 'hito_was') AND NOT i.indisunique

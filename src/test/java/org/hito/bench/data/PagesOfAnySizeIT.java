@@ -184,8 +184,7 @@ class PagesOfAnySizeIT {
         Map<String, Long> blocks = new HashMap<>();
         Map<String, Long> rows = new HashMap<>();
         long statements = 0;
-        for (Map<String, Object> row : server.queryForList(
-                """
+        for (Map<String, Object> row : server.queryForList("""
                 SELECT left(regexp_replace(s.query, '\\s+', ' ', 'g'), 300) AS query, s.calls, s.rows, s.shared_blks_hit + s.shared_blks_read AS blocks
                 FROM pg_stat_statements s JOIN pg_database d ON d.oid = s.dbid
                 WHERE d.datname = current_database() AND s.userid <> current_user::regrole

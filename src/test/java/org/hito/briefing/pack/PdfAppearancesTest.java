@@ -22,10 +22,7 @@ class PdfAppearancesTest {
     private static final String FILLED = "/Subtype/Widget/FT/Tx/V(45.000.000 pesos)/AP<</N 5 0 R>>";
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
                     /Subtype/Widget/FT/Tx/V(45)/AP<</N 5 0 R>>                | false
                     /Subtype/Widget/FT/Tx/V(45)/AP<</N 6 0 R>>                | true
                     /Subtype/Widget/FT/Tx/V(45)                               | true

@@ -28,12 +28,13 @@ class RefusedPageTest {
     @CsvSource({"src/main/resources/templates", "src/main/frontend/js"})
     void noFieldHasAMaxlength(Path folder) throws IOException {
         try (Stream<Path> found = Files.walk(folder)) {
-            assertThat(found.filter(Files::isRegularFile)).isNotEmpty().allSatisfy(file -> assertThat(
-                            Files.readString(file)
+            assertThat(found.filter(Files::isRegularFile))
+                    .isNotEmpty()
+                    .allSatisfy(file -> assertThat(Files.readString(file)
                                     .lines()
                                     .filter(it -> it.matches(".*((?i:maxlength)\\s*=[^=]|[\"'](?i:maxlength)[\"']).*")))
-                    .as("maxlength cuts pasted text without a word; use data-max-length in %s", file)
-                    .isEmpty());
+                            .as("maxlength cuts pasted text without a word; use data-max-length in %s", file)
+                            .isEmpty());
         }
     }
 
@@ -68,13 +69,10 @@ class RefusedPageTest {
 
     @Test
     void choicesAreRestored() {
-        String page = restore(
-                FORM.formatted(
-                        """
+        String page = restore(FORM.formatted("""
                         <input type="checkbox" name="a" value="1" checked><input type="checkbox" name="a" value="2">
                         <select name="s"><option value="x" selected>X</option><option value="y">Y</option></select>
-                        <input type="checkbox" name="fixed" checked disabled>"""),
-                Map.of("a", List.of("2"), "s", List.of("y")));
+                        <input type="checkbox" name="fixed" checked disabled>"""), Map.of("a", List.of("2"), "s", List.of("y")));
 
         assertThat(page)
                 .contains("value=\"1\">", "value=\"2\" checked", "value=\"x\">", "value=\"y\" selected")

@@ -26,8 +26,7 @@ class CommunityCouncilMigrationTest {
     void anUpgradeKeepsTheCouncilThatWasFirstByName() throws IOException {
         String migration = new ClassPathResource("db/migration/V1602__council_changes.sql")
                 .getContentAsString(StandardCharsets.UTF_8);
-        jdbc.execute(
-                """
+        jdbc.execute("""
                 SET LOCAL search_path = pg_temp;
                 CREATE TABLE community_setting (name text, value text, changed_at timestamptz);
                 CREATE TABLE council_body AS SELECT gen_random_uuid() AS id, * FROM (VALUES

@@ -199,11 +199,7 @@ class CouncilChangesTest extends AuditedCommandsCheck {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            quoteCharacter = '`',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
             council_body | id   | retired_on   | DATE '2020-02-02'
             council_body | id   | former_names | '[{"name":"Otro","until":"2030-01-01T00:00:00Z"}]'
             council_seat | body | retired_on   | DATE '2020-02-02'

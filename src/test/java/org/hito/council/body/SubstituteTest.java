@@ -67,8 +67,10 @@ class SubstituteTest {
         SubmittedMilestone council = fixture.council(3, Rules.withSubstitutes(), List.of());
         UUID substitute = substitute(council, 1);
         again(council);
-        assertThat(fixture.as(substitute, () -> myTasks.page(council.initiative(), MyTasks.Scope.BOTH, null, 5)
-                        .items()))
+        assertThat(fixture.as(
+                        substitute,
+                        () -> myTasks.page(council.initiative(), MyTasks.Scope.BOTH, null, 5)
+                                .items()))
                 .hasSize(1);
         fixture.run(substitute, () -> castBallot.execute(fixture.last(council).id(), ballot(Vote.REJECT)));
         RollSeat seat = fixture.last(council).roll().get(1);
@@ -170,8 +172,9 @@ class SubstituteTest {
         assertThat(bodies.seats(council.body()).get(1).substitute()).isNull();
         assertThat(bodies.seatsOf(past)).isEmpty();
         UUID now = substitute(council, 1);
-        assertThat(bodies.seatsOf(now)).singleElement().satisfies(held -> assertThat(held.position())
-                .isEqualTo("SUBSTITUTE"));
+        assertThat(bodies.seatsOf(now))
+                .singleElement()
+                .satisfies(held -> assertThat(held.position()).isEqualTo("SUBSTITUTE"));
         fixture.run(council.admin(), () -> councils.endSubstitute(seat));
         assertThat(bodies.seatsOf(now)).isEmpty();
         assertThatThrownBy(() -> fixture.run(council.admin(), () -> councils.endSubstitute(seat)))

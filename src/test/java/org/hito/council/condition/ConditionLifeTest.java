@@ -230,9 +230,11 @@ class ConditionLifeTest {
                 .singleElement()
                 .satisfies(it -> assertThat(it.initiative()).isEqualTo(council.initiative()));
         assertThat(running(set)).isZero();
-        fixture.run(council.director(), () -> assertThat(inAppNotifications.mine(10))
-                .extracting(InAppNotifications.InAppNotification::event)
-                .contains("council.condition-due", "council.condition-lapsed"));
+        fixture.run(
+                council.director(),
+                () -> assertThat(inAppNotifications.mine(10))
+                        .extracting(InAppNotifications.InAppNotification::event)
+                        .contains("council.condition-due", "council.condition-lapsed"));
         assertThat(fixture.auditEvents(council)).contains("council.condition-reminded", "council.condition-lapsed");
     }
 
@@ -476,16 +478,20 @@ class ConditionLifeTest {
     }
 
     private TrackedCondition only(SubmittedMilestone council) {
-        return fixture.as(council.chair(), () -> conditions
-                .page(new ConditionList.Filter(council.initiative(), null, false), null, 10)
-                .items()
-                .get(0));
+        return fixture.as(
+                council.chair(),
+                () -> conditions
+                        .page(new ConditionList.Filter(council.initiative(), null, false), null, 10)
+                        .items()
+                        .get(0));
     }
 
     private List<MyTasks.TaskView> open(UUID person, String definition) {
-        return fixture.as(person, () -> tasks.page(null, MyTasks.Scope.BOTH, null, 50).items().stream()
-                .filter(it -> it.definition().equals(definition))
-                .toList());
+        return fixture.as(
+                person,
+                () -> tasks.page(null, MyTasks.Scope.BOTH, null, 50).items().stream()
+                        .filter(it -> it.definition().equals(definition))
+                        .toList());
     }
 
     private void meet(SubmittedMilestone council) {

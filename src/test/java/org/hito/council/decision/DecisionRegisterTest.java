@@ -336,14 +336,10 @@ class DecisionRegisterTest {
                     .contains("Decisiones", "=1+1 \"Feria\", sede", "Resultado: Aprobado", "Aprobar 2");
         }
         assertThat(page(council.chair(), "/decisions?q=feria")).contains("format=pdf&amp;q=feria");
-        assertThat(jdbc.sql(
-                                """
+        assertThat(jdbc.sql("""
                                 SELECT count(*) FROM audit_entry e JOIN audit_value v USING (stream, seq)
                                 WHERE e.event = 'council.decisions-exported' AND e.actor = ? AND e.stream = 'system'
-                                """)
-                        .param(council.chair())
-                        .query(Integer.class)
-                        .single())
+                                """).param(council.chair()).query(Integer.class).single())
                 .isEqualTo(2);
     }
 
@@ -407,14 +403,11 @@ class DecisionRegisterTest {
         // these copies have no audit entries, so other tests must not see them
         new TransactionTemplate(transactions).executeWithoutResult(status -> {
             status.setRollbackOnly();
-            jdbc.sql(
-                            """
+            jdbc.sql("""
                             INSERT INTO council_item (id, body, kind, type, subject, submission, title, text, papers, parties, submitter, submitted_at)
                             SELECT gen_random_uuid(), body, kind, type, subject, submission, title, text, papers, parties, submitter, submitted_at
                             FROM council_item, generate_series(1, 300) WHERE id = ?
-                            """)
-                    .param(council.item())
-                    .update();
+                            """).param(council.item()).update();
 
             assertThat(page(council.chair(), path))
                     .contains("Se están contando", "<progress", "hx-get=\"" + path + "?whole=true\"")
@@ -461,9 +454,11 @@ class DecisionRegisterTest {
     }
 
     private List<UUID> listed(UUID reader) {
-        return fixture.as(reader, () -> register.page(DecisionFilter.ALL, null, 10_000).items().stream()
-                .map(Decision::id)
-                .toList());
+        return fixture.as(
+                reader,
+                () -> register.page(DecisionFilter.ALL, null, 10_000).items().stream()
+                        .map(Decision::id)
+                        .toList());
     }
 
     /** Returns the closed rounds that the reader may open individually. */

@@ -153,16 +153,11 @@ class ChairCandidatesTest {
 
     /** The holders of seats 1 and 2 are the candidates, as options 1 and 2. */
     private void propose(String way) {
-        String question =
-                """
+        String question = """
                 {"data":{"title":"Presidencia","text":"Elegir a quien preside","about":"CHAIR","candidates":["%s","%s"],
                   "from":"%s","by":"MOST_VOTES","tie":"NOBODY","way":"%s"}}
-                """
-                        .formatted(
-                                council.seats().get(1),
-                                council.seats().get(2),
-                                calendar.today().plusDays(20),
-                                way);
+                """.formatted(
+                council.seats().get(1), council.seats().get(2), calendar.today().plusDays(20), way);
         item = UUID.fromString(JsonPath.read(
                 client.refused(201, secretary, post("/api/bodies/" + council.body() + "/choices"), question),
                 "$.item"));

@@ -33,14 +33,12 @@ import org.springframework.transaction.support.TransactionTemplate;
 @HitoTest
 class ElectionTest {
 
-    private static final String CHAIR =
-            """
+    private static final String CHAIR = """
             {"data":{"title":"Presidencia","text":"Elegir a quien preside","about":"CHAIR","candidates":["%s","%s"],
               "from":"%s","by":"MOST_VOTES","tie":"NOBODY","way":"SESSION"}}
             """;
 
-    private static final String PLACES =
-            """
+    private static final String PLACES = """
             {"data":{"title":"Sedes de la feria","text":"Elegir dos sedes","about":"OTHER","places":2,
               "options":[{"name":"Plaza Mayor","note":"Cabe todo"},{"name":"Itagüí"},{"name":"%s"}],
               "by":"MAJORITY","tie":"CHAIR","way":"WRITING"}}

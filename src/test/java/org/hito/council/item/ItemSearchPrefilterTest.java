@@ -28,15 +28,13 @@ class ItemSearchPrefilterTest {
     static void fill() throws SQLException {
         database = TestPostgres.asSuperuser("/postgres");
         jdbc = JdbcClient.create(new SingleConnectionDataSource(database, true));
-        jdbc.sql(
-                        """
+        jdbc.sql("""
                         CREATE TEMPORARY TABLE initiative_view AS SELECT * FROM (VALUES (0, 'energia'), (1, 'turismo')) it (id, search_text);
                         CREATE TEMPORARY TABLE council_item AS SELECT md5(n::text)::uuid AS id, n % 2 AS initiative,
                           CASE WHEN n <= 10 THEN 'plan de feria' ELSE 'plan' END AS search_title,
                           CASE WHEN n <= 3 THEN 'agua' ELSE '' END AS search_text FROM generate_series(1, 2000) n;
                         CREATE TEMPORARY TABLE council_condition AS SELECT md5('1')::uuid AS item, 'Medir la Energía' AS text
-                        """)
-                .update();
+                        """).update();
         items = new ItemSearchPrefilter(jdbc);
     }
 

@@ -137,13 +137,10 @@ class LastMinutesTest {
                         put(round + "/ballot"),
                         "{\"data\":{\"vote\":\"REJECT\",\"grounds\":\"No fue así\"}}"))
                 .contains("vote");
-        assertThat(jdbc.queryForList(
-                        """
+        assertThat(jdbc.queryForList("""
                         SELECT audit_readable(v.data) ->> 'detail' FROM audit_entry e JOIN audit_value v USING (stream, seq)
                         WHERE e.actor = ? AND e.event = 'access.refused'
-                        """,
-                        String.class,
-                        council.chair()))
+                        """, String.class, council.chair()))
                 .as("a vote that the matter does not admit is refused by a rule")
                 .containsExactly("form.error.option.ruled-out");
         assertThat(Answer.of(mvc, 200, get(round.substring("/api".length())).with(as.visitor(council.chair()))))

@@ -239,13 +239,12 @@ public class MinutesFixture {
     /** The fourth member sends a substitute, the fifth is late, the sixth attends remotely, and the last is absent. */
     private SessionSeat seat(Council council, int i) {
         UUID holder = council.members.get(i);
-        AttendanceMode mode =
-                switch (i) {
-                    case 3 -> AttendanceMode.SUBSTITUTE;
-                    case 5 -> AttendanceMode.REMOTE;
-                    case 6 -> AttendanceMode.ABSENT;
-                    default -> AttendanceMode.IN_PERSON;
-                };
+        AttendanceMode mode = switch (i) {
+            case 3 -> AttendanceMode.SUBSTITUTE;
+            case 5 -> AttendanceMode.REMOTE;
+            case 6 -> AttendanceMode.ABSENT;
+            default -> AttendanceMode.IN_PERSON;
+        };
         boolean absent = mode == AttendanceMode.ABSENT;
         return new SessionSeat(
                 council.seats.get(i),

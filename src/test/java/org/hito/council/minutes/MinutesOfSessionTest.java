@@ -175,9 +175,10 @@ class MinutesOfSessionTest {
         byte[] pdf = minutesPdf.of(minutes, "es");
         String read = MinutesPdfText.text(pdf)
                 + MinutesPdfText.text(minutesPdf.annex(minutes, "es").content());
-        assertThat(minutes.spanish().allStrings()).isNotEmpty().allSatisfy(word -> assertThat(
-                        MinutesPdfText.removeWhitespace(read))
-                .contains(MinutesPdfText.removeWhitespace(word)));
+        assertThat(minutes.spanish().allStrings())
+                .isNotEmpty()
+                .allSatisfy(word -> assertThat(MinutesPdfText.removeWhitespace(read))
+                        .contains(MinutesPdfText.removeWhitespace(word)));
         assertThat(minutes.status()).isEqualTo(MinutesStatus.SIGNED);
         assertThat(read)
                 .contains("Fecha y hora 12 de marzo de 2027, de 15:04 a 16:07")

@@ -94,9 +94,10 @@ class MinutesTest {
         String read = MinutesPdfText.text(pdf)
                 + MinutesPdfText.text(minutesPdf.annex(minutes, "es").content());
 
-        assertThat(minutes.spanish().allStrings()).isNotEmpty().allSatisfy(word -> assertThat(
-                        MinutesPdfText.removeWhitespace(read))
-                .contains(MinutesPdfText.removeWhitespace(word)));
+        assertThat(minutes.spanish().allStrings())
+                .isNotEmpty()
+                .allSatisfy(word -> assertThat(MinutesPdfText.removeWhitespace(read))
+                        .contains(MinutesPdfText.removeWhitespace(word)));
         assertThat(read)
                 .contains("Acta núm. 1")
                 .contains("12 de marzo de 2027")
@@ -164,9 +165,10 @@ class MinutesTest {
         String read = MinutesPdfText.text(minutesPdf.of(minutes, "en"))
                 + MinutesPdfText.text(minutesPdf.annex(minutes, "en").content());
 
-        assertThat(minutes.english().allStrings()).isNotEmpty().allSatisfy(word -> assertThat(
-                        MinutesPdfText.removeWhitespace(read))
-                .contains(MinutesPdfText.removeWhitespace(word)));
+        assertThat(minutes.english().allStrings())
+                .isNotEmpty()
+                .allSatisfy(word -> assertThat(MinutesPdfText.removeWhitespace(read))
+                        .contains(MinutesPdfText.removeWhitespace(word)));
         assertThat(read).contains("Minutes no. 1").contains("this is their English copy");
         assertThat(minutes.english().parts()).hasSameSizeAs(minutes.spanish().parts());
     }
@@ -227,8 +229,7 @@ class MinutesTest {
     @Test
     void aDraftInTheEarlierLayoutKeepsItsDigestAndCanBeEdited(
             @Autowired CanonicalMinutesText canonical, @Autowired ComposeDraft compose) {
-        String text =
-                """
+        String text = """
                 {"body":"Consejo","parts":[\
                 {"facts":[],"heading":"%s 1. Plan","level":2,"point":1,"sentences":["Hito"],"table":null},\
                 {"facts":[],"heading":"Resolución","level":3,"point":1,"sentences":["Aprobado."],"table":null},\
@@ -334,24 +335,29 @@ class MinutesTest {
     void aCorrectionIsAdditionalMinutesWithTheNextNumberLinkedBothWays() throws IOException {
         Council council = fixture.council();
         UUID id = fixture.held(council);
-        assertThatThrownBy(() -> community.run(council.secretary(), () -> commands.run(
-                                CorrectMinutes.class,
-                                Target.of(id),
-                                new MinutesCorrectionRequest("Donde dice 15:04 son las 15:05.", null))
-                        .id()))
+        assertThatThrownBy(() -> community.run(
+                        council.secretary(),
+                        () -> commands.run(
+                                        CorrectMinutes.class,
+                                        Target.of(id),
+                                        new MinutesCorrectionRequest("Donde dice 15:04 son las 15:05.", null))
+                                .id()))
                 .isInstanceOf(StateConflict.class);
         closed(council, id);
         byte[] before = minutesPdf.of(as(council.chair(), id), "es");
-        assertThatThrownBy(() -> community.run(council.chair(), () -> commands.run(
-                                CorrectMinutes.class, Target.of(id), new MinutesCorrectionRequest("x", null))
-                        .id()))
+        assertThatThrownBy(() -> community.run(
+                        council.chair(),
+                        () -> commands.run(CorrectMinutes.class, Target.of(id), new MinutesCorrectionRequest("x", null))
+                                .id()))
                 .isInstanceOf(NotAllowed.class);
 
-        UUID additional = community.as(council.secretary(), () -> commands.run(
-                        CorrectMinutes.class,
-                        Target.of(id),
-                        new MinutesCorrectionRequest("Donde dice 15:04 son las 15:05.", null))
-                .id());
+        UUID additional = community.as(
+                council.secretary(),
+                () -> commands.run(
+                                CorrectMinutes.class,
+                                Target.of(id),
+                                new MinutesCorrectionRequest("Donde dice 15:04 son las 15:05.", null))
+                        .id());
 
         Minutes correction = as(council.chair(), additional);
         Minutes corrected = as(council.chair(), id);

@@ -168,20 +168,20 @@ public class CouncilFixture {
                                     "INSERT INTO initiative_member (initiative, person, role, since) VALUES (?, ?, 'SECRETARY', past_change())")
                             .params(submitted.initiative(), secretary)
                             .update();
-                    auditLog.record(
-                            AuditEntry.of(AuditStream.initiative(submitted.initiative()), "initiative.team-joined")
-                                    .with("person", secretary.toString())
-                                    .with("role", "SECRETARY")
-                                    .with("team", team(submitted.initiative()))
-                                    .with(
-                                            "teamSince",
-                                            jdbc.sql(
-                                                            "SELECT since FROM initiative_member WHERE initiative = ? ORDER BY role, person")
-                                                    .param(submitted.initiative())
-                                                    .query((row, n) -> row.getTimestamp(1)
-                                                            .toInstant()
-                                                            .toString())
-                                                    .list()));
+                    auditLog.record(AuditEntry.of(
+                                    AuditStream.initiative(submitted.initiative()), "initiative.team-joined")
+                            .with("person", secretary.toString())
+                            .with("role", "SECRETARY")
+                            .with("team", team(submitted.initiative()))
+                            .with(
+                                    "teamSince",
+                                    jdbc.sql(
+                                                    "SELECT since FROM initiative_member WHERE initiative = ? ORDER BY role, person")
+                                            .param(submitted.initiative())
+                                            .query((row, n) -> row.getTimestamp(1)
+                                                    .toInstant()
+                                                    .toString())
+                                            .list()));
                     return secretary;
                 }));
     }
@@ -341,8 +341,7 @@ public class CouncilFixture {
 
     /** Returns the kind of acting user and the {@code causedBy} value of every entry with that event. */
     public List<String> actingUsers(SubmittedMilestone submitted, String event) {
-        return jdbc.sql(
-                        """
+        return jdbc.sql("""
                         SELECT e.actor_kind || ' ' || coalesce(v.data::jsonb ->> 'causedBy', 'null')
                         FROM audit_entry e JOIN audit_value v USING (stream, seq)
                         WHERE e.stream = ? AND e.event = ? AND (e.actor IS NULL) = (e.actor_kind = 'PROCESS') ORDER BY e.seq

@@ -59,8 +59,8 @@ class RoundRaceTest {
         SubmittedMilestone council = fixture.council(9);
         UUID round = fixture.last(council).id();
         List<Throwable> refused = race(council.members().stream()
-                .<Runnable>map(
-                        member -> () -> fixture.run(member, () -> castBallot.execute(round, ballot(Vote.APPROVE))))
+                .<Runnable>map(member ->
+                        () -> fixture.run(member, () -> castBallot.execute(round, ballot(Vote.APPROVE))))
                 .toList());
         assertThat(refused).hasSize(4).allMatch(StateConflict.class::isInstance);
         closedOnceWithFive(council);

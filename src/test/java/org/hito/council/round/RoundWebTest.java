@@ -95,12 +95,7 @@ class RoundWebTest {
                         "{\"data\":{\"vote\":\"APPROVE_WITH_CONDITIONS\",\"grounds\":\"Con razones\"}}"));
         json(400, as(member, put(path(council) + "/ballot"), "{}"));
         assertThat(fixture.last(council).tally().cast()).isZero();
-        String conditional = json(
-                200,
-                as(
-                        member,
-                        put(path(council) + "/ballot"),
-                        """
+        String conditional = json(200, as(member, put(path(council) + "/ballot"), """
                         {"data":{"vote":"APPROVE_WITH_CONDITIONS","grounds":"Con razones suficientes",
                          "conditions":[{"text":"Firmar el convenio","due":"2031-05-01"}]}}
                         """));
@@ -215,8 +210,7 @@ class RoundWebTest {
         return """
                 {"data":{"vote":"APPROVE_WITH_CONDITIONS","grounds":"Con razones suficientes",
                  "conditions":[{"text":"Firmar el convenio","due":"%s"}]}}
-                """
-                .formatted(due);
+                """.formatted(due);
     }
 
     @Test
@@ -291,21 +285,11 @@ class RoundWebTest {
                         council.admin(),
                         put(body + "/seats/" + seatId + "/holder"),
                         "{\"person\":\"auditor-" + auditor + "\"}"));
-        String rule = json(
-                200,
-                as(
-                        council.admin(),
-                        put(body + "/settings"),
-                        """
+        String rule = json(200, as(council.admin(), put(body + "/settings"), """
                         {"pack":"simple","quorum":"2/3","threshold":"1/2","tieBreakByChair":true,"workingDaysOpen":8}
                         """));
         assertThat(JsonPath.<String>read(rule, "$.rule")).contains("2/3", "presidencia");
-        json(
-                400,
-                as(
-                        council.admin(),
-                        put(body + "/settings"),
-                        """
+        json(400, as(council.admin(), put(body + "/settings"), """
                         {"pack":"simple","quorum":"3/2","threshold":"1/2","tieBreakByChair":true,"workingDaysOpen":8}
                         """));
     }

@@ -149,12 +149,11 @@ public final class RuleOracle {
         if (s(body) == 0 || !quorum(body)) {
             return Result.LAPSED;
         }
-        int base =
-                switch (rule.base) {
-                    case 'S' -> s(body);
-                    case 'P' -> c(body) + body.of(Act.ATTENDING);
-                    default -> c(body) - body.of(Act.ABSTAIN);
-                };
+        int base = switch (rule.base) {
+            case 'S' -> s(body);
+            case 'P' -> c(body) + body.of(Act.ATTENDING);
+            default -> c(body) - body.of(Act.ABSTAIN);
+        };
         int approve = body.of(Act.APPROVE);
         int either = approve + body.of(Act.APPROVE_WITH_CONDITIONS);
         int reject = body.of(Act.REJECT);

@@ -97,12 +97,7 @@ class RuleWebTest {
     @Test
     void aHeadCountAndLimitsAreSetAndReadBackAsTheyWereWritten() {
         SubmittedMilestone council = fixture.council(4);
-        String made = json(
-                201,
-                as(
-                        council.admin(),
-                        post("/api/bodies/" + council.body() + "/rules"),
-                        """
+        String made = json(201, as(council.admin(), post("/api/bodies/" + council.body() + "/rules"), """
                         {"settings":{"quorum":"4","quorumBy":"PRESENCE","secondCallQuorum":"2","threshold":"2/3",
                           "thresholdOf":"PRESENT","minimumApprovals":3,"maximumRejections":0,"tieBreakByChair":true,
                           "ballotsShown":"AT_CLOSING","noticeDays":3}}
@@ -244,13 +239,10 @@ class RuleWebTest {
                 .containsPattern("id=\"rule-quorum\"[^>]*value=\"9\"")
                 .containsPattern("id=\"rule-threshold\"[^>]*value=\"2/3\"")
                 .containsPattern("value=\"SEATS\" selected");
-        assertThat(jdbc.queryForList(
-                        """
+        assertThat(jdbc.queryForList("""
                         SELECT audit_readable(v.data) ->> 'detail' FROM audit_entry e JOIN audit_value v USING (stream, seq)
                         WHERE e.actor = ? AND e.event = 'access.refused'
-                        """,
-                        String.class,
-                        council.admin()))
+                        """, String.class, council.admin()))
                 .as("no typing mends it")
                 .containsExactly("problem.rule-beyond-seats.quorum");
     }

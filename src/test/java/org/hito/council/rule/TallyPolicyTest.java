@@ -110,9 +110,10 @@ class TallyPolicyTest {
             }
         }
         for (RulePack pack : RulePack.values()) {
-            assertThat(pack.rule().inWords()).isNotEmpty().allSatisfy(ruleMessage -> assertThat(
-                            ruleMessage.in(texts(), Locale.ENGLISH))
-                    .isNotEqualTo(ruleMessage.in(texts(), Locale.ROOT)));
+            assertThat(pack.rule().inWords())
+                    .isNotEmpty()
+                    .allSatisfy(ruleMessage -> assertThat(ruleMessage.in(texts(), Locale.ENGLISH))
+                            .isNotEqualTo(ruleMessage.in(texts(), Locale.ROOT)));
         }
     }
 

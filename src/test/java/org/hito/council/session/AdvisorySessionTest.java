@@ -165,8 +165,9 @@ class AdvisorySessionTest {
         client.refused(409, director, post(session + "/items"), "{\"item\":\"" + promoters.item() + "\"}");
         client.ok(director, post(session + "/items"), "{\"title\":\"Feria\",\"text\":\"Aprobar\",\"heard\":false}");
         Answer.of(mvc, 403, get("/bodies/" + council + "/choices/new").with(as.visitor(director)));
-        assertThat(read(director, session).path("agenda")).hasSize(5).allMatch(point -> point.path("heard")
-                .asBoolean());
+        assertThat(read(director, session).path("agenda"))
+                .hasSize(5)
+                .allMatch(point -> point.path("heard").asBoolean());
 
         String minutes = hold(session);
 

@@ -213,9 +213,11 @@ class BeforeTheVoteTest {
     }
 
     private List<String> noticesOf(UUID person) {
-        return fixture.as(person, () -> inAppNotifications.mine(20).stream()
-                .map(InAppNotifications.InAppNotification::event)
-                .toList());
+        return fixture.as(
+                person,
+                () -> inAppNotifications.mine(20).stream()
+                        .map(InAppNotifications.InAppNotification::event)
+                        .toList());
     }
 
     private static String phoned(SubmittedMilestone council, int seat, String vote) {

@@ -392,15 +392,11 @@ class MinutesContentTest extends SessionFixture {
 
     private UUID proposeElection() {
         clock.advance(Duration.ofMinutes(1));
-        String question =
-                """
+        String question = """
                 {'data':{'title':'Elección de la presidencia','text':'Elegir a quien presidirá el Consejo.','about':'CHAIR',
                  'candidates':['%s','%s'],'from':'%s','by':'MOST_VOTES','tie':'NOBODY','way':'SESSION','ballot':'OPEN'}}
-                """
-                        .formatted(
-                                council.seats().get(1),
-                                council.seats().get(2),
-                                calendar.today().plusDays(30));
+                """.formatted(
+                council.seats().get(1), council.seats().get(2), calendar.today().plusDays(30));
         return UUID.fromString(
                 JsonPath.read(send(201, secretary, "/api/bodies/" + council.body() + "/choices", question), "$.item"));
     }

@@ -120,9 +120,11 @@ class SessionEdgeTest {
         String grown = client.ok(secretary, post(session + "/items"), more);
         assertThat(JsonPath.<List<String>>read(grown, "$.agenda[*].title"))
                 .containsExactly("M1 Actores movilizados", "Sede de la feria", "Sede de la feria");
-        fixture.run(council.members().get(2), () -> assertThat(inAppNotifications.mine(10))
-                .extracting(InAppNotifications.InAppNotification::event)
-                .contains("council.session-agenda-changed"));
+        fixture.run(
+                council.members().get(2),
+                () -> assertThat(inAppNotifications.mine(10))
+                        .extracting(InAppNotifications.InAppNotification::event)
+                        .contains("council.session-agenda-changed"));
         for (int point : List.of(3, 1)) {
             client.ok(
                     secretary,

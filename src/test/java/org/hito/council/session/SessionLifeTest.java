@@ -177,8 +177,7 @@ class SessionLifeTest {
         return """
                 {"data":{"vote":"APPROVE_WITH_CONDITIONS","grounds":"Con razones suficientes",
                  "conditions":[{"text":"%s","due":"2031-05-01"}]}}
-                """
-                .formatted(text);
+                """.formatted(text);
     }
 
     /** P in person, R remote, S by substitute, A absent. */

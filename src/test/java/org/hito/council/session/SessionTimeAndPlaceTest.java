@@ -107,10 +107,12 @@ class SessionTimeAndPlaceTest extends SessionFixture {
     }
 
     private List<PendingAction> reminders() {
-        return fixture.as(council.chair(), () -> pendingActions.stream()
-                .flatMap(it -> it.mine().stream())
-                .filter(it -> it.key().startsWith("portfolio.left.CHAIR"))
-                .toList());
+        return fixture.as(
+                council.chair(),
+                () -> pendingActions.stream()
+                        .flatMap(it -> it.mine().stream())
+                        .filter(it -> it.key().startsWith("portfolio.left.CHAIR"))
+                        .toList());
     }
 
     @Test

@@ -57,8 +57,10 @@ class EnvironmentViabilityTest {
     }
 
     static Stream<Arguments> allRatings() {
-        return RATINGS.stream().flatMap(a -> RATINGS.stream().flatMap(b -> RATINGS.stream()
-                .flatMap(c -> RATINGS.stream().map(d -> Arguments.of(List.of(a, b, c, d))))));
+        return RATINGS.stream()
+                .flatMap(a -> RATINGS.stream()
+                        .flatMap(b -> RATINGS.stream()
+                                .flatMap(c -> RATINGS.stream().map(d -> Arguments.of(List.of(a, b, c, d))))));
     }
 
     private static String worstOf(List<Map<String, Object>> rows) {

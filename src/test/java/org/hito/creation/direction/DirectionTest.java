@@ -296,15 +296,19 @@ class DirectionTest {
     }
 
     private String taskOf(UUID person) {
-        return creation.as(person, () -> tasks.page(stage.initiative(), MyTasks.Scope.BOTH, null, 50)
-                .items()
-                .get(0)
-                .id());
+        return creation.as(
+                person,
+                () -> tasks.page(stage.initiative(), MyTasks.Scope.BOTH, null, 50)
+                        .items()
+                        .get(0)
+                        .id());
     }
 
     private List<String> waiting(UUID person) {
-        return creation.as(person, () -> tasks.page(stage.initiative(), MyTasks.Scope.BOTH, null, 50).items().stream()
-                .map(MyTasks.TaskView::definition)
-                .toList());
+        return creation.as(
+                person,
+                () -> tasks.page(stage.initiative(), MyTasks.Scope.BOTH, null, 50).items().stream()
+                        .map(MyTasks.TaskView::definition)
+                        .toList());
     }
 }

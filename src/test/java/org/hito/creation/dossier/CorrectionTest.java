@@ -83,9 +83,11 @@ class CorrectionTest {
     void aCorrectionRejectsAFuturePublicationDate() {
         fixture.workUntil(stage, "assess-environment");
 
-        String refused = correct(422, "formulate-hypothesis", it -> ((ObjectNode)
-                        it.path("analyses").get(0))
-                .put("published", TestClock.today().plusYears(1).toString()));
+        String refused = correct(
+                422,
+                "formulate-hypothesis",
+                it -> ((ObjectNode) it.path("analyses").get(0))
+                        .put("published", TestClock.today().plusYears(1).toString()));
 
         assertThat(JsonPath.<List<String>>read(refused, "$.errors[*].field")).containsExactly("analyses[0].published");
     }

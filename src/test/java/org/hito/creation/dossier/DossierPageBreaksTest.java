@@ -29,14 +29,12 @@ import tools.jackson.databind.node.ObjectNode;
 /** Prints dossiers with answers of many lengths, and checks where their pages end. */
 class DossierPageBreaksTest {
 
-    private static final FormSchema FORM = TestForms.form(
-            "{'type':'textarea','key':'opening','label':'Rótulo inicial'}",
-            """
+    private static final FormSchema FORM =
+            TestForms.form("{'type':'textarea','key':'opening','label':'Rótulo inicial'}", """
             {'type':'group','id':'First','label':'Rótulo del grupo','components':[
               {'type':'group','id':'Inner','label':'Rótulo interior','components':[
                 {'type':'textarea','key':'text','label':'Rótulo del texto'},
-                {'type':'textfield','key':'fact','label':'Dato'}]}]}""",
-            """
+                {'type':'textfield','key':'fact','label':'Dato'}]}]}""", """
             {'type':'group','id':'Second','label':'Rótulo de la lista','components':[
               {'type':'dynamiclist','path':'rows','label':'Lista','components':[
                 {'type':'textfield','key':'name','label':'Cabecera'},
@@ -103,8 +101,7 @@ class DossierPageBreaksTest {
 
     @Test
     void aNarrowColumnBreaksNeitherItsNumbersNorItsHeading() throws IOException {
-        FormSchema form = TestForms.form(
-                """
+        FormSchema form = TestForms.form("""
                 {'type':'dynamiclist','path':'rows','label':'Lista','components':[
                   {'type':'textfield','key':'name','label':'Cifra'},
                   {'type':'number','key':'value','label':'Valor'},

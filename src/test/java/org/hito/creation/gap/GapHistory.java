@@ -226,8 +226,9 @@ public final class GapHistory {
                 .as("submitted justification")
                 .isEqualTo(expectedMeasures());
         assertThat(PhaseClient.unjustified(dossier)).isEmpty();
-        assertThat(dossier.path("checks").valueStream().anyMatch(it -> !it.path("met")
-                        .asBoolean()))
+        assertThat(dossier.path("checks")
+                        .valueStream()
+                        .anyMatch(it -> !it.path("met").asBoolean()))
                 .isEqualTo(!gaps().isEmpty());
         assertThat(dossier.path("waivers")).isEmpty();
         assertThat(client.liveDossier().path("round").asInt()).as("submissions").isEqualTo(round);

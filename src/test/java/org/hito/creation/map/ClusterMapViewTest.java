@@ -11,10 +11,7 @@ import tools.jackson.databind.node.ObjectNode;
 /** Tests exploring the cluster map. */
 class ClusterMapViewTest {
 
-    private final ObjectNode data = (ObjectNode)
-            JsonMapper.shared()
-                    .readTree(
-                            """
+    private final ObjectNode data = (ObjectNode) JsonMapper.shared().readTree("""
             {"components": [
                {"name": "Hilos", "role": "INPUT", "state": "AS_IS"},
                {"name": "Vestidos", "role": "OUTPUT", "state": "AS_IS"},

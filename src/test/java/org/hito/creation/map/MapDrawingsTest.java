@@ -142,8 +142,7 @@ class MapDrawingsTest {
         SpringTemplateEngine templates = new SpringTemplateEngine();
         templates.addTemplateResolver(files);
         templates.addTemplateResolver(new StringTemplateResolver());
-        String page =
-                """
+        String page = """
                 <html lang="es"><head><title>Mapa</title><meta name="subject" content="Mapa"/>
                 <style>@page { size: letter; margin: 76pt 56pt; } body { font-family: 'Figtree'; margin: 0; }</style></head>
                 <body><h1 style="height: 400pt; font-weight: 600">Cacao</h1>

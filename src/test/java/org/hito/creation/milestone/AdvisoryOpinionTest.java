@@ -200,14 +200,11 @@ class AdvisoryOpinionTest {
         fixture.completeAllSteps(stage);
         UUID chair = fixture.chair(stage);
         send(200, chair, get("/api/opinions/" + request.id()), null);
-        jdbc.sql(
-                        """
+        jdbc.sql("""
                         UPDATE council_round_seat SET recusal = 'DECLARED', recused_at = past_change() WHERE holder = ? AND round IN
                           (SELECT r.id FROM council_round r JOIN council_item i ON i.id = r.item WHERE i.initiative = ?
                             AND r.status = 'OPEN')
-                        """)
-                .params(chair, stage.initiative())
-                .update();
+                        """).params(chair, stage.initiative()).update();
 
         send(404, chair, get("/api/opinions/" + request.id()), null);
         assertThat(JsonPath.<List<Object>>read(
@@ -306,11 +303,13 @@ class AdvisoryOpinionTest {
     }
 
     private String taskOf(Stage stage, UUID person) {
-        return fixture.as(person, () -> tasks.page(stage.initiative(), MyTasks.Scope.BOTH, null, 5).items().stream()
-                .filter(it -> it.definition().equals("give-opinion"))
-                .findFirst()
-                .orElseThrow()
-                .id());
+        return fixture.as(
+                person,
+                () -> tasks.page(stage.initiative(), MyTasks.Scope.BOTH, null, 5).items().stream()
+                        .filter(it -> it.definition().equals("give-opinion"))
+                        .findFirst()
+                        .orElseThrow()
+                        .id());
     }
 
     private String page(UUID person, String path) {

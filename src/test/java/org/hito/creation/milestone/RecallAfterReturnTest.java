@@ -51,8 +51,10 @@ class RecallAfterReturnTest {
     @Test
     void theNextSubmissionKeepsTheRemarksAndIsComparedWithTheDecidedOne() {
         fixture.council(stage, Vote.RETURN);
-        fixture.workOn(stage, "answer-remarks", data -> data.path("remarks")
-                .forEach(it -> ((ObjectNode) it).put("answer", "Ya hay cifras")));
+        fixture.workOn(
+                stage,
+                "answer-remarks",
+                data -> data.path("remarks").forEach(it -> ((ObjectNode) it).put("answer", "Ya hay cifras")));
         fixture.workUntil(stage, "submit-milestone");
         fixture.workOn(stage, "submit-milestone", data -> data.put("summary", "Resumen del segundo envío"));
         recall();
@@ -64,8 +66,9 @@ class RecallAfterReturnTest {
                                 stage.director(),
                                 "/api/initiatives/" + stage.initiative() + "/dossier?phase=MOBILISATION&round=3")
                         .at("/dossiers/0/remarks"))
-                .extracting(it -> it.path("remark").asString(), it -> it.path("answer")
-                        .asString())
+                .extracting(
+                        it -> it.path("remark").asString(),
+                        it -> it.path("answer").asString())
                 .containsOnly(tuple("Por estas razones", "Ya hay cifras"));
         assertThat(api.page(fixture.chair(stage), round()))
                 .contains("Ya hay cifras", "Resumen del tercer envío")

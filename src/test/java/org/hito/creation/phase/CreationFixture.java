@@ -178,8 +178,10 @@ public class CreationFixture {
     }
 
     public List<MyTasks.TaskView> open(Stage stage) {
-        return as(stage.director(), () -> tasks.page(stage.initiative(), MyTasks.Scope.BOTH, null, 50)
-                .items());
+        return as(
+                stage.director(),
+                () -> tasks.page(stage.initiative(), MyTasks.Scope.BOTH, null, 50)
+                        .items());
     }
 
     /** The director completes the open step, using a client that knows only the schema. Returns the step's name. */
@@ -234,10 +236,11 @@ public class CreationFixture {
     }
 
     public Round openRound(Stage stage) {
-        return as(stage.director(), () -> rounds.page(
-                        new RoundList.Filter(stage.initiative(), null, RoundStatus.OPEN), null, 5)
-                .items()
-                .get(0));
+        return as(
+                stage.director(),
+                () -> rounds.page(new RoundList.Filter(stage.initiative(), null, RoundStatus.OPEN), null, 5)
+                        .items()
+                        .get(0));
     }
 
     /** Members cast the same vote until the round is settled. */
@@ -256,8 +259,9 @@ public class CreationFixture {
     }
 
     private boolean stillOpen(Stage stage, Round round) {
-        return as(stage.director(), () -> rounds.of(round).stream()
-                .anyMatch(it -> it.id().equals(round.id()) && it.open()));
+        return as(
+                stage.director(),
+                () -> rounds.of(round).stream().anyMatch(it -> it.id().equals(round.id()) && it.open()));
     }
 
     public UUID chair(Stage stage) {

@@ -413,8 +413,9 @@ class InitiativeLifeTest {
         assertThat(dossierVerifier.intact(dossier)).isTrue();
         assertThat(dossier.content()).contains("formulate-hypothesis", "justify-gaps", "ENVIRONMENT", "evidence");
         assertThat(fixture.openRound(stage).item().parties()).isNotEmpty();
-        assertThat(fixture.openRound(stage).item().papers()).singleElement().satisfies(it -> assertThat(it.sha256())
-                .isEqualTo(dossier.sha256()));
+        assertThat(fixture.openRound(stage).item().papers())
+                .singleElement()
+                .satisfies(it -> assertThat(it.sha256()).isEqualTo(dossier.sha256()));
         assertThat(fixture.openRound(stage).text().lines().count()).isLessThanOrEqualTo(10);
         assertThatThrownBy(() -> jdbc.sql("UPDATE creation_dossier SET content = '{}' WHERE id = ?")
                         .param(dossier.id())
@@ -450,8 +451,7 @@ class InitiativeLifeTest {
     }
 
     private Job reminder(Stage stage) {
-        String instance = jdbc.sql(
-                        """
+        String instance = jdbc.sql("""
                         SELECT e.id_ FROM act_ru_execution e JOIN act_re_procdef d ON d.id_ = e.proc_def_id_
                         WHERE e.business_key_ = ? AND d.key_ = 'phase-mobilisation'
                         """)
@@ -466,9 +466,11 @@ class InitiativeLifeTest {
     }
 
     private long notices(Stage stage, java.util.UUID person) {
-        return fixture.as(person, () -> inAppNotifications.mine(100).stream()
-                .filter(it -> stage.initiative().equals(it.initiative()))
-                .count());
+        return fixture.as(
+                person,
+                () -> inAppNotifications.mine(100).stream()
+                        .filter(it -> stage.initiative().equals(it.initiative()))
+                        .count());
     }
 
     private int openTasks(Stage stage) {

@@ -221,8 +221,9 @@ class InitiativeMistakesTest {
         assertThat(api.page(director, page + "/years/" + money.today.getYear())).doesNotContain("apresurado");
         nothingDiffersFromTheAuditLog();
         fixture.workOn(
-                stage, "report-year", data -> assertThat(data.path("summary").asString())
-                        .contains("apresurado"));
+                stage,
+                "report-year",
+                data -> assertThat(data.path("summary").asString()).contains("apresurado"));
         assertThat(fixture.openRound(stage).item().submission()).isEqualTo(2);
         fixture.council(stage, Vote.APPROVE);
         assertThat(fixture.openSteps(stage)).contains("plan-year");
@@ -383,8 +384,9 @@ class InitiativeMistakesTest {
                 "Correo",
                 List.of(item.id()),
                 List.of());
-        return fixture.as(fixture.chair(stage), () -> context.getBean(ConveneSession.class)
-                .execute(plan));
+        return fixture.as(
+                fixture.chair(stage),
+                () -> context.getBean(ConveneSession.class).execute(plan));
     }
 
     /** Moves the clock, and returns the day that has ended. */

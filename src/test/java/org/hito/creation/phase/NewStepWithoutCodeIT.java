@@ -28,8 +28,7 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 @AtDepth(Depth.CI)
 class NewStepWithoutCodeIT {
 
-    private static final String FORM =
-            """
+    private static final String FORM = """
             {"type": "default", "id": "ask-neighbours", "title": "Preguntar a los vecinos", "schemaVersion": 18,
              "executionPlatform": "Camunda Platform", "executionPlatformVersion": "7.24.0",
              "components": [
@@ -38,8 +37,7 @@ class NewStepWithoutCodeIT {
                {"type": "filepicker", "id": "Field_Evidence", "key": "evidence", "label": "Evidencia"}]}
             """;
 
-    private static final String STEP =
-            """
+    private static final String STEP = """
             <bpmn:userTask id="UserTask_AskNeighbours" name="Preguntar a los vecinos" camunda:formRef="ask-neighbours" \
             camunda:formRefBinding="deployment" camunda:candidateGroups="director" />
             <bpmn:sequenceFlow id="Flow_AskNeighbours_CheckMobilisation" sourceRef="UserTask_AskNeighbours" \

@@ -79,14 +79,10 @@ class ReopeningTest {
 
         fixture.workOn(stage, "answer-lapse");
         assertThat(milestone(stage).round()).isEqualTo(3);
-        assertThat(jdbc.sql(
-                                """
+        assertThat(jdbc.sql("""
                                 SELECT count(*) FROM council_item n JOIN council_item o ON o.id = n.supersedes
                                 WHERE o.initiative = ? AND o.submission = 1 AND n.submission IN (2, 3)
-                                """)
-                        .param(stage.initiative())
-                        .query(Integer.class)
-                        .single())
+                                """).param(stage.initiative()).query(Integer.class).single())
                 .as("both votes point at the approval that they are about")
                 .isEqualTo(2);
         fixture.council(stage, Vote.APPROVE);
@@ -224,15 +220,9 @@ class ReopeningTest {
 
     /** Counts the running processes for the initiative's conditions and for what they reopened. */
     private long processes(Stage stage) {
-        return jdbc
-                .sql(
-                        """
+        return jdbc.sql("""
                         SELECT c.id::text FROM council_condition c JOIN council_item i ON i.id = c.item WHERE i.initiative = ?
-                        """)
-                .param(stage.initiative())
-                .query(String.class)
-                .list()
-                .stream()
+                        """).param(stage.initiative()).query(String.class).list().stream()
                 .mapToLong(it -> runtime.createProcessInstanceQuery()
                         .processInstanceBusinessKey(it)
                         .count())

@@ -76,8 +76,9 @@ class RenamedComponentTest {
         client.submit(revision);
 
         assertThat(client.read(revision + "/submissions/1").at("/steps/0/changes"))
-                .extracting(it -> it.path("before").asString(), it -> it.path("after")
-                        .asString())
+                .extracting(
+                        it -> it.path("before").asString(),
+                        it -> it.path("after").asString())
                 .containsExactly(tuple("Componente: " + OLD, "Componente: " + NEW));
 
         client.council(Vote.RETURN);
@@ -136,8 +137,10 @@ class RenamedComponentTest {
     void eachCorrectionShowsARemovedAddedOrChangedRowAsOneChange() {
         RevisionClient client = mapped();
 
-        correct(client, it -> it.withArray("components")
-                .insert(0, component(it, 0).deepCopy().put("name", "Ferias")));
+        correct(
+                client,
+                it -> it.withArray("components")
+                        .insert(0, component(it, 0).deepCopy().put("name", "Ferias")));
         correct(client, it -> component(it, 2).put("quantity", 9));
         correct(client, it -> it.withArray("components").remove(0));
         correct(client, it -> it.withArray("links").remove(1));

@@ -57,9 +57,10 @@ final class MeantList {
         Map<Integer, Row> offered = new LinkedHashMap<>();
         sources.stream().flatMap(this::offeredBy).forEach(from -> {
             Row row = offered.computeIfAbsent(from.id, Row::new);
-            step.columns().forEach(column -> column.from().stream()
-                    .filter(from.cells::containsKey)
-                    .forEach(key -> row.cells.putIfAbsent(column.key(), from.get(key))));
+            step.columns()
+                    .forEach(column -> column.from().stream()
+                            .filter(from.cells::containsKey)
+                            .forEach(key -> row.cells.putIfAbsent(column.key(), from.get(key))));
             row.source = Map.copyOf(row.cells);
         });
         return offered;

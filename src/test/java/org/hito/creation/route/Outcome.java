@@ -83,10 +83,12 @@ record Outcome(Map<String, List<String>> subjects) {
     /** Those that each council saw, and those of the phases' pages. */
     private static Stream<String> checks(Workspace workspace, JsonNode dossiers) {
         return Stream.concat(
-                dossiers.path("dossiers").valueStream().flatMap(dossier -> dossier.path("checks")
+                dossiers.path("dossiers")
                         .valueStream()
-                        .map(it -> line(dossier, "phase") + " "
-                                + it.deepCopy().asObject().without("source"))),
+                        .flatMap(dossier -> dossier.path("checks")
+                                .valueStream()
+                                .map(it -> line(dossier, "phase") + " "
+                                        + it.deepCopy().asObject().without("source"))),
                 Stream.of(Phase.MOBILISATION, Phase.STRUCTURING, Phase.IMPLEMENTATION)
                         .flatMap(it -> items(workspace, "/phases/" + it, "checks"))
                         .map(JsonNode::toString));

@@ -23,8 +23,7 @@ class RegionalRoutesIT extends ReleaseTestBase {
 
     private static final String TEAM = "camunda:candidateGroups=\"director,professional\"";
     private static final String PRIORITIES = "forms/creation/prioritise-activities.form";
-    private static final String PROJECTS =
-            """
+    private static final String PROJECTS = """
             {"id": "select-projects", "title": "Elegir los proyectos", "type": "default", "schemaVersion": 18,
              "executionPlatform": "Camunda Platform", "executionPlatformVersion": "7.24.0", "components": [
               {"id": "Field_1", "type": "dynamiclist", "path": "projects", "label": "Proyectos",

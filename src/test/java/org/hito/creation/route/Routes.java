@@ -51,8 +51,9 @@ final class Routes {
                 : EnumSet.of(Event.DRAFTED_DURING_VOTE, Event.CORRECTED, Event.RETURNED, Event.REWORKED);
         return Stream.concat(
                 IntStream.range(first, first + count).mapToObj(this::test),
-                Stream.of(dynamicTest("the histories reach each kind of event", () -> assertThat(reached)
-                        .containsAll(expected))));
+                Stream.of(dynamicTest(
+                        "the histories reach each kind of event",
+                        () -> assertThat(reached).containsAll(expected))));
     }
 
     private DynamicTest test(int seed) {

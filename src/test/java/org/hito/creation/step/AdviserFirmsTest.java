@@ -313,8 +313,9 @@ class AdviserFirmsTest {
     }
 
     private Set<UUID> twice(UUID reader, UUID body) {
-        return fixture.as(reader, () -> firms.warnings(bodies.get(body), bodies.seats(body))
-                .twice());
+        return fixture.as(
+                reader,
+                () -> firms.warnings(bodies.get(body), bodies.seats(body)).twice());
     }
 
     private UUID council(UUID admin, Stage stage) {
@@ -350,7 +351,8 @@ class AdviserFirmsTest {
     }
 
     private Set<UUID> strangers(UUID reader, UUID body) {
-        return fixture.as(reader, () -> firms.warnings(bodies.get(body), bodies.seats(body))
-                .strangers());
+        return fixture.as(
+                reader,
+                () -> firms.warnings(bodies.get(body), bodies.seats(body)).strangers());
     }
 }

@@ -107,16 +107,14 @@ class ParticipantGridTest {
 
     @Test
     void aFileIsAppendedAndWhatWasSkippedIsReported() {
-        String csv =
-                """
+        String csv = """
                 Afiliados
                 Ciudad;Razón social;Eslabón;Constituida;Teléfono
                 Bello;%1$s;Infraestructura;sí;1
                 Bello;%1$s A;maquinaria;;2
                 Bello;%1$s B;<b>otro</b>;;3
                 Bello;%1$s C;Infraestructura;no;4
-                """
-                        .formatted(firm);
+                """.formatted(firm);
 
         String page = Answer.of(
                 mvc,
@@ -168,8 +166,7 @@ class ParticipantGridTest {
 
     @Test
     void pastingReportsEachDroppedValueOnceWithARowCount() {
-        String pasted =
-                """
+        String pasted = """
                 Nombre\tEslabones de la cadena\tMunicipio
                 Uno\tMaquinaria y equipo; Infraestructura\t#N/A
                 Dos\t\t#N/A

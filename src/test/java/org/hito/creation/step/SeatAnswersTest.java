@@ -12,8 +12,7 @@ import tools.jackson.databind.node.ArrayNode;
 /** Checks how open seats are converted between a page and storage. */
 class SeatAnswersTest {
 
-    private static final ArrayNode STORED = seats(
-            """
+    private static final ArrayNode STORED = seats("""
             [{"firm":"Hilos","holder":"Ana Mesa","position":"MANAGER"},
              {"firm":"Telas","holder":"Persona por designar 2","position":"PRESIDENT"},
              {"firm":"Firm to invite 1","holder":"PERSON TO NAME 3","position":"DIRECTOR"},
@@ -23,12 +22,9 @@ class SeatAnswersTest {
 
     @Test
     void theFormGetsNineSeatsWithoutThePlaceholdersOfEitherLanguage() {
-        assertThat((Object) answers.forForm(STORED))
-                .isEqualTo(seats(
-                        """
+        assertThat((Object) answers.forForm(STORED)).isEqualTo(seats("""
                                 [{"firm":"Hilos","holder":"Ana Mesa","position":"MANAGER"},{"firm":"Telas","holder":""},
-                                 %1$s,{"firm":"","holder":"Luis Gil","position":"PRESIDENT"},%1$s,%1$s,%1$s,%1$s,%1$s]"""
-                                .formatted("{\"firm\":\"\",\"holder\":\"\"}")));
+                                 %1$s,{"firm":"","holder":"Luis Gil","position":"PRESIDENT"},%1$s,%1$s,%1$s,%1$s,%1$s]""".formatted("{\"firm\":\"\",\"holder\":\"\"}")));
     }
 
     @Test
@@ -41,8 +37,7 @@ class SeatAnswersTest {
 
     @Test
     void anOpenSeatIsStoredAsEmpty() {
-        ArrayNode sent = seats(
-                """
+        ArrayNode sent = seats("""
                 [{},{"firm":"empresa por invitar 1","holder":" ","position":"PRESIDENT"},{"firm":"Telas","holder":null}]""");
 
         assertThat((Object) answers.forStorage(sent, seats("[]"))).isEqualTo(seats("[{},{},{\"firm\":\"Telas\"}]"));

@@ -138,8 +138,9 @@ class SimulateDepartureTest {
         }
         assertThat(awaited(council))
                 .containsExactly("/rounds/" + fixture.last(council).id());
-        assertThat(fixture.as(council.director(), () -> views.of(fixture.last(council))
-                        .possible()))
+        assertThat(fixture.as(
+                        council.director(),
+                        () -> views.of(fixture.last(council)).possible()))
                 .singleElement()
                 .asString()
                 .contains("4", "3");
@@ -169,11 +170,13 @@ class SimulateDepartureTest {
     }
 
     private List<String> awaited(SubmittedMilestone council) {
-        return fixture.as(council.chair(), () -> pendingActions.stream()
-                .flatMap(it -> it.mine().stream())
-                .filter(it -> it.key().equals("council.round.without-quorum.awaited"))
-                .map(PendingAction::path)
-                .toList());
+        return fixture.as(
+                council.chair(),
+                () -> pendingActions.stream()
+                        .flatMap(it -> it.mine().stream())
+                        .filter(it -> it.key().equals("council.round.without-quorum.awaited"))
+                        .map(PendingAction::path)
+                        .toList());
     }
 
     @Test

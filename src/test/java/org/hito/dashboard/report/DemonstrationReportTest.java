@@ -67,8 +67,9 @@ class DemonstrationReportTest {
                         .toArray())
                 .toList();
 
-        assertThat(rows).hasSizeGreaterThan(2).allSatisfy(it -> assertThat(it[1] + it[2])
-                .isEqualTo(it[0]));
+        assertThat(rows)
+                .hasSizeGreaterThan(2)
+                .allSatisfy(it -> assertThat(it[1] + it[2]).isEqualTo(it[0]));
         int last = rows.size() - 1;
         assertThat(IntStream.range(0, 3)
                         .mapToLong(i ->

@@ -102,9 +102,11 @@ class ReportAchievementsTest {
         fixture.correct(200, "report-comment", comment.path("id").asString(), "text", "Segundo balance <blink>");
 
         assertThat(comment.path("writtenOn").asString()).isEqualTo(fixture.today.toString());
-        assertThat(outputs(days(5, 0))).hasSize(3).allSatisfy(it -> assertThat(it)
-                .contains("Segundo balance", comment.required("author").asString())
-                .doesNotContain("Primer balance"));
+        assertThat(outputs(days(5, 0)))
+                .hasSize(3)
+                .allSatisfy(it -> assertThat(it)
+                        .contains("Segundo balance", comment.required("author").asString())
+                        .doesNotContain("Primer balance"));
         assertThat(outputs(days(5, 1)))
                 .hasSize(3)
                 .allSatisfy(it -> assertThat(it).contains("Primer balance").doesNotContain("Segundo balance"));
@@ -131,9 +133,10 @@ class ReportAchievementsTest {
 
         List<String> outputs = outputs(days(0, 0));
 
-        assertThat(outputs).hasSize(3).allSatisfy(it -> assertThat(
-                        HtmlUtils.htmlUnescape(it).replaceAll("\\s+", " "))
-                .contains(MoneyFixture.GROUNDS));
+        assertThat(outputs)
+                .hasSize(3)
+                .allSatisfy(it -> assertThat(HtmlUtils.htmlUnescape(it).replaceAll("\\s+", " "))
+                        .contains(MoneyFixture.GROUNDS));
         assertThat(outputs.get(1))
                 .containsSubsequence(
                         "Fechas reprogramadas",

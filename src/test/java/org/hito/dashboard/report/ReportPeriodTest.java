@@ -49,7 +49,8 @@ class ReportPeriodTest {
     })
     void aBadPeriodSaysWhatIsWrong(String key, LocalDate from, LocalDate to, String problem) {
         assertThatThrownBy(() -> ReportPeriod.of(key, from, to, TODAY))
-                .isInstanceOfSatisfying(BadInput.class, it -> assertThat(it.messageKey())
-                        .isEqualTo("problem.report-period-" + problem));
+                .isInstanceOfSatisfying(
+                        BadInput.class,
+                        it -> assertThat(it.messageKey()).isEqualTo("problem.report-period-" + problem));
     }
 }

@@ -98,8 +98,9 @@ class YearFundsTest {
 
     private void assertBudget(String budget, String gap) {
         String[] reports = money.page("/reports").split("data-period=\"all\"", 2);
-        assertThat(List.of(money.page(overview), reports[0])).allSatisfy(html -> assertThat(html)
-                .contains("data-money=\"needed\">" + budget + "<", "data-money=\"gap\">" + gap + "<"));
+        assertThat(List.of(money.page(overview), reports[0]))
+                .allSatisfy(html -> assertThat(html)
+                        .contains("data-money=\"needed\">" + budget + "<", "data-money=\"gap\">" + gap + "<"));
         assertThat(money.page(overview + "/funding"))
                 .contains("data-money=\"needed\">" + budget + "<", "data-money=\"shortfall\">" + gap + "<");
         assertThat(reports[1]).contains("data-money=\"needed\">1.800<", "data-money=\"gap\">1.300<");
@@ -108,16 +109,14 @@ class YearFundsTest {
     /** A plan for this year that is not approved, with one action for each amount. */
     private UUID plan(int... amounts) {
         UUID id = UUID.randomUUID();
-        jdbc.sql(
-                        """
+        jdbc.sql("""
                 INSERT INTO operation_year (id, initiative, year, status, first_quarter, begun_at)
                 VALUES (?, ?, ?, 'PLANNING', 1, past_change())
                 """)
                 .params(id, money.stage.initiative(), money.today.getYear())
                 .update();
         for (int i = 0; i < amounts.length; i++) {
-            jdbc.sql(
-                            """
+            jdbc.sql("""
                     INSERT INTO operation_action
                       (id, year, position, axis, name, deliverable, owner, starts_on, ends_on, money, status)
                     VALUES (?, ?, ?, 'INNOVATION', 'Feria', 'Informe', 'Ana', ?, ?, ?, 'PLANNED')

@@ -103,9 +103,15 @@ class HomePageTest {
                 .toList();
         List<String> brief = all(home, ">(\\d[\\d.,]*(?:\\hM)?)");
 
-        assertThat(brief).isNotEmpty().zipSatisfy(exact, (shown, amount) -> assertThat(number(shown))
-                .isEqualByComparingTo(
-                        shown.endsWith("M") ? amount.movePointLeft(6).setScale(1, RoundingMode.HALF_UP) : amount));
+        assertThat(brief)
+                .isNotEmpty()
+                .zipSatisfy(
+                        exact,
+                        (shown, amount) -> assertThat(number(shown))
+                                .isEqualByComparingTo(
+                                        shown.endsWith("M")
+                                                ? amount.movePointLeft(6).setScale(1, RoundingMode.HALF_UP)
+                                                : amount));
     }
 
     @Test
@@ -119,8 +125,9 @@ class HomePageTest {
         String results = all(page("advisor1", "/"), "(?s)class=\"home-results\"(.*?)</section>")
                 .get(0);
 
-        assertThat(all(results, "href=\"([^\"]+)\"")).isNotEmpty().allSatisfy(it -> assertThat(page("advisor1", it))
-                .contains("Energía Eléctrica"));
+        assertThat(all(results, "href=\"([^\"]+)\""))
+                .isNotEmpty()
+                .allSatisfy(it -> assertThat(page("advisor1", it)).contains("Energía Eléctrica"));
     }
 
     @Test

@@ -24,8 +24,7 @@ class AccountingFileReaderTest {
 
     @Test
     void aTypeColumnWithTitlesBalancesAndTotals() {
-        AccountingFileReader file = read(
-                """
+        AccountingFileReader file = read("""
                 CÁMARA DE COMERCIO;;;;
                 Movimiento de marzo;;;;
 
@@ -42,15 +41,11 @@ class AccountingFileReaderTest {
 
     @Test
     void separateColumnsAndSignedAmounts() {
-        assertThat(
-                        outcomes(
-                                read(
-                                        """
+        assertThat(outcomes(read("""
                         Date,Funder,Memo,Money in,Money out
                         2026-03-13,Alcaldía,Grant,"1,500,000.00",0
                         2026-03-20,Alcaldía,Print,-,"(250,000.50)"
-                        """)))
-                .containsExactly(RECEIPT, EXPENSE);
+                        """))).containsExactly(RECEIPT, EXPENSE);
         assertThat(outcomes(read(
                         "Fecha;Fuente;Valor\n13/03/2026;Alcaldía;1500000\n20/03/2026;Alcaldía;-250000,5",
                         Map.of("amounts", "SIGNED"))))
@@ -59,8 +54,7 @@ class AccountingFileReaderTest {
 
     @Test
     void theMeaningOfADebitIsAskedAndAThirdPartyIsContributorOrPayee() {
-        String text =
-                """
+        String text = """
                 Fecha elaboración;Identificación;Nombre del tercero;Débito;Crédito
                 13/03/2026;890905211;MUNICIPIO;1500000;0
                 20/03/2026;900123456;Imprenta;0;250000,5
@@ -75,10 +69,7 @@ class AccountingFileReaderTest {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
             Ingreso;5;Telares;;;              | RECEIVED 2026-03-13 5 Telares S.A.S. · Ferias
             Ingreso;5;Telares;marca;;         | RECEIVED 2026-03-13 5 Telares S.A.S. · Diseño de marca · Marca
             Gasto;5;Telares;;pr-2026-001;     | SPENT 2026-03-13 5 Telares S.A.S. · Diseño de marca · Marca
@@ -103,15 +94,11 @@ class AccountingFileReaderTest {
 
     @Test
     void severalPledgesAreAmbiguousAndAMonthIsNoDay() {
-        assertThat(
-                        outcomes(
-                                read(
-                                        """
+        assertThat(outcomes(read("""
                         Fecha;Tipo;Valor;Aportante
                         13/03/2026;Ingreso;5;Telares
                         marzo 2026;Ingreso;5;Alcaldía
-                        """)))
-                .containsExactly("ambiguous-pledge", "no-day");
+                        """))).containsExactly("ambiguous-pledge", "no-day");
     }
 
     @Test
@@ -122,8 +109,11 @@ class AccountingFileReaderTest {
 
     private static List<String> outcomes(AccountingFileReader file) {
         return Stream.concat(
-                        file.rows().stream().map(AccountingRow::values).map(it -> "%s %s %s %s"
-                                .formatted(it.kind(), it.day(), it.amount().toPlainString(), it.source())),
+                        file.rows().stream()
+                                .map(AccountingRow::values)
+                                .map(it -> "%s %s %s %s"
+                                        .formatted(
+                                                it.kind(), it.day(), it.amount().toPlainString(), it.source())),
                         file.problems().values().stream().map(it -> it.key().replace("accounting.problem.", "")))
                 .toList();
     }

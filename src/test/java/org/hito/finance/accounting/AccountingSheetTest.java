@@ -35,10 +35,7 @@ class AccountingSheetTest {
 
     /** In each file, a slash between spaces ends a row. */
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
     Fecha;Cuenta;Debe;Haber / 13/03/2026;Banco;50; / 13/03/2026;Convenios;;50                           | 0/0    | rows.B           | Banco     | 50/0
     Fecha;Debe;Haber / Cuenta: Banco;; / 13/03/2026;;50 / Cuenta: Viajes;; / 13/03/2026;50;             | 0/0    | rows.ACCOUNT     | Cuenta: Banco | 0/50
     Fecha;Debe;Haber / 13/03/2026;50; / 13/03/2026;;50                                                  | 0/0    | legs             | SPENT     | 0/50
@@ -64,10 +61,7 @@ class AccountingSheetTest {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
     Fecha;Concepto;Debe;Haber / 01/03/2026;Saldo anterior a 28/02;12; / 13/03/2026;Giro;50; / 14/03/2026;Pago;;8 / 31/03/2026;Total egresos marzo;;8 / 01/04/2026;Vienen;54; | 50/8 | ok ok
     Fecha;Concepto;Valor / 01/03/2026;Saldo inicial;12 / 14/03/2026;Pago;-8 / 31/03/2026;Saldo final;1  | 0/8    | 4
     Fecha;Valor;Saldo / 13/03/2026;-5;95 / 14/03/2026;-7;88 / 15/03/2026;-12;76                         | 0/24   | ok
@@ -162,10 +156,7 @@ class AccountingSheetTest {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
         Fecha;Área;Gasto\\n13/03/2026;Cacao;70\\n14/03/2026;Turismo;9        | rows.B           | Cacao  | 0/70
         Fecha;Cuenta;Gasto\\n13/03/2026;111005;70\\n14/03/2026;111010;9      | rows.B           | 111010 | 0/9
         Fecha;Valor bruto;Valor neto\\n13/03/2026;-100;-89                 | columnFor.AMOUNT | B      | 0/100
@@ -280,8 +271,10 @@ class AccountingSheetTest {
 
         assertThat(ConceptTotal.of(
                         file.rows().stream().map(AccountingRow::values).toList()))
-                .extracting(ConceptTotal::concept, ConceptTotal::rows, it -> it.amount()
-                        .intValue())
+                .extracting(
+                        ConceptTotal::concept,
+                        ConceptTotal::rows,
+                        it -> it.amount().intValue())
                 .containsExactly(tuple("Traslado", 1, 7), tuple("Taxi 1", 2, 110));
     }
 
@@ -309,9 +302,10 @@ class AccountingSheetTest {
                 "Fecha;Gasto;Respuesta\n13/03/2026;50;Abonado 51\n14/03/2026;7;Cuenta cerrada\n15/03/2026;9;Abonado 52",
                 BANK);
 
-        assertThat(UnusedContent.of(file.sheet())).singleElement().satisfies(it -> assertThat(
-                        it.text().in(AccountingFiles.TEXTS))
-                .contains("Cuenta cerrada (7); Abonado 51 (59)"));
+        assertThat(UnusedContent.of(file.sheet()))
+                .singleElement()
+                .satisfies(it -> assertThat(it.text().in(AccountingFiles.TEXTS))
+                        .contains("Cuenta cerrada (7); Abonado 51 (59)"));
     }
 
     @Test

@@ -16,10 +16,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class StatedAmountsTest {
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
             Fecha;Valor / 13/03/2026;50 /  / Nota: cifras en dólares | currency | COP       | 50/0
             Fecha;Valor / 13/03/2026;50 / Cifras en dólares          | currency | COP       | 50/0
             Fecha;Valor (MXN) / 13/03/2026;50                        | currency | COP       | 50/0

@@ -80,13 +80,11 @@ class ContributionWebTest {
 
     @Test
     void anInKindContributionHasAQuantityAndAValuation() {
-        String made = record(
-                """
+        String made = record("""
                 {"data":{"initiative":"%s","project":"INITIATIVE","contributor":"Universidad del Valle","source":"PRIVATE","form":"IN_KIND",
                  "inKind":"STAFF","quantity":120,"unit":"horas","valuation":"COST","amount":9000000,"currency":"COP","due":"2031-01-15",
                  "purpose":"Investigadores"}}
-                """
-                        .formatted(stage.initiative()));
+                """.formatted(stage.initiative()));
         assertThat(text(made, "$.inKind")).isEqualTo("STAFF");
         assertThat(number(made, "$.quantity")).isEqualByComparingTo("120");
         assertThat(text(made, "$.valuation")).isEqualTo("COST");
@@ -256,8 +254,7 @@ class ContributionWebTest {
         return """
                {"data":{"initiative":"%s","project":"INITIATIVE","contributor":"%s","source":"COOPERATION","form":"CASH","amount":%s,
                 "currency":"COP","due":"2031-01-15","purpose":"Estudios","signed":true}}
-               """
-                .formatted(stage.initiative(), contributor, amount);
+               """.formatted(stage.initiative(), contributor, amount);
     }
 
     private static String movement(String amount, String concept) {

@@ -187,8 +187,9 @@ class PhaseContributionsTest {
 
         secured();
 
-        assertThat(contributions.of(stage.initiative())).singleElement().satisfies(it -> assertThat(it.received())
-                .isEqualByComparingTo("30"));
+        assertThat(contributions.of(stage.initiative()))
+                .singleElement()
+                .satisfies(it -> assertThat(it.received()).isEqualByComparingTo("30"));
     }
 
     @Test

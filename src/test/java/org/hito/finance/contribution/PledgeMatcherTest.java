@@ -16,10 +16,7 @@ class PledgeMatcherTest {
             (pledge, row) -> pledge.split(" ")[1].equals(row.split(" ")[1]));
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
             120 COP Feria                              | 150 COP Sueldos               | 120 by 150?
             120 COP Feria                              | 120 USD Feria                 | ''
             120 COP Feria                              | 50 COP Sueldos;110 COP Viajes | 120 by 110?

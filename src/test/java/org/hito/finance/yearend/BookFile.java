@@ -86,13 +86,12 @@ record BookFile(String name, String text, List<Row> rows) {
                             row.day().getMonthValue() == 12 ? "Cierre del ejercicio" : "Asiento de apertura",
                             amounts);
         }
-        String concept =
-                switch (event.kind()) {
-                    case RECEIPT -> "Desembolso";
-                    case EXPENSE -> "Servicios del mes";
-                    case REFUND -> "Devolución de recursos no ejecutados";
-                    case TRANSFER -> "Traslado de saldo entre convenios";
-                };
+        String concept = switch (event.kind()) {
+            case RECEIPT -> "Desembolso";
+            case EXPENSE -> "Servicios del mes";
+            case REFUND -> "Devolución de recursos no ejecutados";
+            case TRANSFER -> "Traslado de saldo entre convenios";
+        };
         return String.join(
                 ";",
                 (row.change() > 0 ? "RC-" : "CE-") + event.number(),

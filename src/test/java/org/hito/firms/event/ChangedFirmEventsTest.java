@@ -107,9 +107,10 @@ class ChangedFirmEventsTest extends AuditedCommandsCheck {
             assertThat(calendar.dayOf(it.due())).isEqualTo(today.plusDays(2));
         });
         assertThat(task("plan-meetings").due()).isEqualTo(calendar.endOf(today.plusDays(2)));
-        fixture.workOn(stage, "answer-invitation", data -> data.put("reached", "YES")
-                .put("coming", "NO")
-                .without(List.of("who", "wish")));
+        fixture.workOn(
+                stage,
+                "answer-invitation",
+                data -> data.put("reached", "YES").put("coming", "NO").without(List.of("who", "wish")));
         assertThat(send(200, get(path + "/guests"), null)).contains("NOT_COMING");
     }
 
@@ -137,10 +138,14 @@ class ChangedFirmEventsTest extends AuditedCommandsCheck {
         assertThat(JsonPath.<List<Object>>read(send(200, post(path + "/answers"), off), "$.items"))
                 .isEmpty();
 
-        assertThat(calls()).singleElement().satisfies(call -> assertThat(Answer.of(
-                        mvc, 200, get("/tasks/" + call.id()).accept("text/html").with(as.visitor(stage.director()))))
-                .contains("quedó anulada")
-                .doesNotContain("name=\"coming\""));
+        assertThat(calls())
+                .singleElement()
+                .satisfies(call -> assertThat(Answer.of(
+                                mvc,
+                                200,
+                                get("/tasks/" + call.id()).accept("text/html").with(as.visitor(stage.director()))))
+                        .contains("quedó anulada")
+                        .doesNotContain("name=\"coming\""));
         assertThat(send(409, post(path + "/answers"), off)).contains("No hay empresas con respuesta pendiente");
     }
 
@@ -296,8 +301,7 @@ class ChangedFirmEventsTest extends AuditedCommandsCheck {
     private static String convening(LocalDate day) {
         return """
                {"data":{"kind":"FAIR","name":"Feria textil","purpose":"Vender","firstDay":"%s","place":"Plaza Mayor","agenda":"8:00 Registro","guests":"ALL"}}
-               """
-                .formatted(day);
+               """.formatted(day);
     }
 
     /** Returns a firm event's page as the director sees it. */
@@ -311,15 +315,13 @@ class ChangedFirmEventsTest extends AuditedCommandsCheck {
     private static String change(LocalDate day, String place, String grounds) {
         return """
                {"data":{"name":"Feria textil","purpose":"Vender","firstDay":"%s","place":"%s","agenda":"8:00 Registro","grounds":"%s"}}
-               """
-                .formatted(day, place, grounds);
+               """.formatted(day, place, grounds);
     }
 
     private String deal(String amount, LocalDate day) {
         return """
                {"data":{"seller":"%s","buyer":"Casa Panamá","what":"Tela","amount":%s,"currency":"USD","day":"%s"}}
-               """
-                .formatted(maker, amount, day);
+               """.formatted(maker, amount, day);
     }
 
     private List<TaskView> calls() {

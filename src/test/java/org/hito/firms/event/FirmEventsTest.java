@@ -147,22 +147,12 @@ class FirmEventsTest extends AuditedCommandsCheck {
                 .contains("\"field\":\"lastDay\"");
 
         String need = "/api/needs/"
-                + JsonPath.read(
-                        send(
-                                201,
-                                post(all().replace("encounters", "needs")),
-                                """
+                + JsonPath.read(send(201, post(all().replace("encounters", "needs")), """
                                 {"data":{"firm":"%s","what":"Vender afuera","area":"MARKETS","source":"VISIT","saidOn":"2026-01-10"}}
-                                """
-                                        .formatted(maker)),
-                        "$.id");
-        String answered = send(
-                200,
-                post(need + "/answer"),
-                """
+                                """.formatted(maker)), "$.id");
+        String answered = send(200, post(need + "/answer"), """
                 {"data":{"answer":"ENCOUNTER","encounter":"%s","words":"Allá están los compradores","askOn":"2199-06-01"}}
-                """
-                        .formatted(id()));
+                """.formatted(id()));
         assertThat(JsonPath.<String>read(answered, "$.answer.name")).isEqualTo("Feria textil");
 
         fixture.workOn(stage, "plan-meetings");
@@ -184,8 +174,7 @@ class FirmEventsTest extends AuditedCommandsCheck {
     private static String fair(String days) {
         return """
                {"data":{"kind":"FAIR","name":"Feria textil","purpose":"Vender",%s,"place":"Plaza Mayor","agenda":"8:00 Registro","guests":"ALL"}}
-               """
-                .formatted(days);
+               """.formatted(days);
     }
 
     private static String meeting(String one, String other) {
@@ -196,8 +185,7 @@ class FirmEventsTest extends AuditedCommandsCheck {
     private String deal(String amount, String currency, String day) {
         return """
                {"data":{"seller":"%s","buyer":"Casa Panamá","what":"Tela","amount":%s,"currency":"%s","day":"%s"}}
-               """
-                .formatted(maker, amount, currency, day);
+               """.formatted(maker, amount, currency, day);
     }
 
     private String mark(int status, String marks) {

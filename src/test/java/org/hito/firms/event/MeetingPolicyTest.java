@@ -52,9 +52,11 @@ class MeetingPolicyTest {
         List<Proposal> proposed = MeetingPolicy.propose(firms, Map.of());
 
         assertThat(proposed).isNotEmpty().doesNotHaveDuplicates();
-        assertThat(firms).isNotEmpty().allSatisfy(firm -> assertThat(proposed)
-                .filteredOn(it -> it.one().equals(firm) || it.other().equals(firm))
-                .hasSizeBetween(2, 3));
+        assertThat(firms)
+                .isNotEmpty()
+                .allSatisfy(firm -> assertThat(proposed)
+                        .filteredOn(it -> it.one().equals(firm) || it.other().equals(firm))
+                        .hasSizeBetween(2, 3));
         List<MeetingSlots.Pair> pairs = proposed.stream()
                 .map(it -> new MeetingSlots.Pair(it.one().id(), it.other().id()))
                 .toList();

@@ -178,8 +178,9 @@ class InteractionsTest {
         fixture.correct(200, "interaction", visit, "firm", right);
 
         assertThat(fixture.get(fixture.path() + "/todos").path("items"))
-                .extracting(it -> it.path("title").asString(), it -> it.path("organisation")
-                        .asString())
+                .extracting(
+                        it -> it.path("title").asString(),
+                        it -> it.path("organisation").asString())
                 .containsExactlyInAnyOrder(tuple("Enviar tasas", right), tuple("Buscar comprador", firm));
         assertThat(fixture.bean(RecordCheck.class)
                         .in(Set.of(AuditStream.initiative(fixture.stage.initiative())), Set.of("interaction", "todo")))

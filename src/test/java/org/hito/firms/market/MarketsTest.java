@@ -56,15 +56,9 @@ class MarketsTest {
                 .as("a wrong country would pass for an answer")
                 .containsOnlyKeys("reachedOn");
         String service = JsonPath.read(
-                send(
-                        201,
-                        stage.director(),
-                        post("/api/services"),
-                        """
+                send(201, stage.director(), post("/api/services"), """
                         {"data":{"initiative":"%s","name":"Curso de exportación","line":"TRAINING","charging":"FREE","description":"Tres días"}}
-                        """
-                                .formatted(stage.initiative())),
-                "$.id");
+                        """.formatted(stage.initiative())), "$.id");
 
         send(201, stage.director(), post(all), step(firm, "EC", "REGULAR", "2026-01-10", "SERVICE:" + service));
         send(201, stage.director(), post(all), step(firm, "EC", "FIRST_SALE", "2025-02-01", "NOTHING"));
@@ -111,8 +105,7 @@ class MarketsTest {
     private static String step(String firm, String market, String stage, String day, String helped) {
         return """
                {"data":{"firm":"%s","market":"%s","stage":"%s","reachedOn":"%s","evidence":"Factura de exportación","helped":"%s"}}
-               """
-                .formatted(firm, market, stage, day, helped);
+               """.formatted(firm, market, stage, day, helped);
     }
 
     private String send(int status, UUID by, MockHttpServletRequestBuilder request, String body) {

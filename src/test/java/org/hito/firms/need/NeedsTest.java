@@ -73,14 +73,9 @@ class NeedsTest {
         String answered = send(200, stage, post(path + "/answer"), nothing("Lo hace ya la Cámara"));
         assertThat(JsonPath.<String>read(answered, "$.standing")).isEqualTo("NOT_ANSWERED");
         String service = JsonPath.read(send(201, stage, post("/api/services"), service(stage)), "$.id");
-        String offered = send(
-                200,
-                stage,
-                post(path + "/answer"),
-                """
+        String offered = send(200, stage, post(path + "/answer"), """
                 {"data":{"answer":"SERVICE","service":"%s","words":"Un curso en marzo","askOn":"2199-01-01"}}
-                """
-                        .formatted(service));
+                """.formatted(service));
         assertThat(JsonPath.<String>read(offered, "$.answer.name")).isEqualTo("Curso de exportación");
         assertThat(ids(send(200, stage, get(all + "?standing=ANSWERED&firm=" + firm), null)))
                 .containsExactly(need);
@@ -133,8 +128,7 @@ class NeedsTest {
                 .map(it -> "/api/needs/" + JsonPath.<String>read(it, "$.id"))
                 .toList();
         String service = JsonPath.read(send(201, stage, post("/api/services"), service(stage)), "$.id");
-        String offer =
-                """
+        String offer = """
                 {"data":{"answer":"SERVICE","service":"%s","words":"Un curso","askOn":"2199-01-01"}}
                 """;
         String referral = "{\"data\":{\"institution\":\"Banco\",\"referredOn\":\"%s\"}}";
@@ -193,8 +187,7 @@ class NeedsTest {
     private static String needs(String firm, String what, String source) {
         return """
                {"data":{"firm":"%s","what":"%s","area":"MARKETS","source":"%s","saidOn":"2026-01-10"}}
-               """
-                .formatted(firm, what, source);
+               """.formatted(firm, what, source);
     }
 
     private static String nothing(String words) {
@@ -204,8 +197,7 @@ class NeedsTest {
     private static String service(Stage stage) {
         return """
                {"data":{"initiative":"%s","name":"Curso de exportación","line":"%s","charging":"FREE","description":"Tres días"}}
-               """
-                .formatted(stage.initiative(), org.hito.firms.service.ServiceLine.values()[0]);
+               """.formatted(stage.initiative(), org.hito.firms.service.ServiceLine.values()[0]);
     }
 
     private static List<String> ids(String page) {

@@ -150,12 +150,7 @@ class FirmNetworksTest {
         send(200, stage, post(path + "/events"), happened("PURCHASE", "2026-04-01", "\"amount\":8400000", one, two));
         send(200, stage, post(path + "/leave"), member(two, "2026-05-01"));
 
-        List<String> missed = transaction.execute(
-                status -> Forgeries.missed(
-                        records,
-                        jdbc,
-                        "network",
-                        """
+        List<String> missed = transaction.execute(status -> Forgeries.missed(records, jdbc, "network", """
                         UPDATE business_network SET name = 'Otra'
                         UPDATE business_network SET purpose = 'Otro'
                         UPDATE business_network SET founded_on = founded_on - 1
@@ -189,8 +184,7 @@ class FirmNetworksTest {
         return """
                {"data":{"name":"Red de compras","purpose":"Comprar hilo entre todas","foundedOn":"2026-01-10",
                "firms":["%s"],"rules":"Un voto cada una"}}
-               """
-                .formatted(String.join("\",\"", firms));
+               """.formatted(String.join("\",\"", firms));
     }
 
     private static String member(String firm, String day) {
@@ -200,8 +194,7 @@ class FirmNetworksTest {
     private static String happened(String kind, String day, String more, String... firms) {
         return """
                {"data":{"kind":"%s","day":"%s","firms":["%s"],"words":"Lo acordado",%s}}
-               """
-                .formatted(kind, day, String.join("\",\"", firms), more);
+               """.formatted(kind, day, String.join("\",\"", firms), more);
     }
 
     private String send(int status, Stage stage, MockHttpServletRequestBuilder request, String json) {

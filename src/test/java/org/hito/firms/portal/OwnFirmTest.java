@@ -92,14 +92,10 @@ class OwnFirmTest {
 
     private String contact(String purpose) {
         return JsonPath.read(
-                send(
-                        201,
-                        stage.director(),
-                        post("/api/actors/" + firm + "/contacts"),
-                        """
+                send(201, stage.director(), post("/api/actors/" + firm + "/contacts"), """
                         {"data":{"name":"%s","mail":"%s","purpose":"%s","obtained":"IN_WRITING","consentedOn":"2026-01-15","consented":true}}
-                        """
-                                .formatted(person, mail, purpose)),
+                        """.formatted(
+                                person, mail, purpose)),
                 "$.id");
     }
 
@@ -198,14 +194,9 @@ class OwnFirmTest {
     @Test
     void aFirmSeesItsNetworksAndCommitments() {
         UUID rosa = invited();
-        send(
-                201,
-                stage.director(),
-                post("/api/initiatives/" + stage.initiative() + "/networks"),
-                """
+        send(201, stage.director(), post("/api/initiatives/" + stage.initiative() + "/networks"), """
                 {"data":{"name":"Red de hilo","purpose":"Comprar juntas","foundedOn":"2026-01-10","firms":["%s"],"rules":"Un voto cada una"}}
-                """
-                        .formatted(firm));
+                """.formatted(firm));
         transaction.executeWithoutResult(status -> register.commitments(
                 stage.initiative(),
                 List.of(new Commitment(

@@ -327,16 +327,10 @@ class ChargeTest {
     }
 
     private String service(String charging) {
-        return id(send(
-                201,
-                post("/api/services"),
-                """
+        return id(send(201, post("/api/services"), """
                 {"data":{"initiative":"%s","name":"Auditoría","line":"QUALITY","charging":"%s",%s"description":"En planta"}}
-                """
-                        .formatted(
-                                stage.initiative(),
-                                charging,
-                                charging.equals("FREE") ? "" : "\"price\":1000,\"currency\":\"COP\",")));
+                """.formatted(
+                stage.initiative(), charging, charging.equals("FREE") ? "" : "\"price\":1000,\"currency\":\"COP\",")));
     }
 
     private String delivery(String service, String more) {

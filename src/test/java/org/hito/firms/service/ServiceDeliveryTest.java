@@ -350,8 +350,7 @@ class ServiceDeliveryTest {
     private static String registration(Stage stage, String name, String line, String charging) {
         return """
                {"data":{"initiative":"%s","name":"%s","line":"%s","charging":"%s",%s"description":"En grupo"}}
-               """
-                .formatted(
+               """.formatted(
                         stage.initiative(),
                         name,
                         line,

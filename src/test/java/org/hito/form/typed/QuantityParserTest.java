@@ -9,10 +9,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class QuantityParserTest {
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
             11,5 %                  | %                        | 11.5
             11.5%                   | porcentaje de las ventas | 11.5
             -3 por ciento           | %                        | -3
@@ -32,10 +29,7 @@ class QuantityParserTest {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
             11,5 %          | empresas
             5 dólares       | COP
             $ 325           | millones de pesos

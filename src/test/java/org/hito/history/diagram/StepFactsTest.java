@@ -66,9 +66,11 @@ class StepFactsTest {
 
     private static Map<String, List<Integer>> numbers(List<ProcessNode> runs, GateDecisionView... decisions) {
         return GateRuns.match(runs, List.of(decisions)).entrySet().stream()
-                .collect(Collectors.toMap(Map.Entry::getKey, it -> it.getValue().stream()
-                        .map(GateDecisionView::number)
-                        .toList()));
+                .collect(Collectors.toMap(
+                        Map.Entry::getKey,
+                        it -> it.getValue().stream()
+                                .map(GateDecisionView::number)
+                                .toList()));
     }
 
     private static ProcessNode gate(String id, int from, Integer until) {

@@ -96,15 +96,10 @@ class FirstAdministratorIT {
         Claim claim = claim("first");
         PersonView made = first.create(claim, "10.1.0.1");
         assertThat(made.roles()).containsExactly(Role.ADMINISTRATOR);
-        assertThat(jdbc.sql(
-                                """
+        assertThat(jdbc.sql("""
                                 SELECT v.data::json ->> 'role' FROM audit_entry e JOIN audit_value v USING (stream, seq)
                                 WHERE e.event = 'identity.role-given' AND e.actor = ?
-                                """)
-                        .param(made.id())
-                        .query(String.class)
-                        .list())
-                .containsExactly("ADMINISTRATOR");
+                                """).param(made.id()).query(String.class).list()).containsExactly("ADMINISTRATOR");
         assertThat(Files.exists(token.file())).isFalse();
         assertThat(first.isOpen()).isFalse();
         assertThatExceptionOfType(NotFound.class).isThrownBy(() -> first.create(claim, "10.1.0.1"));

@@ -53,13 +53,10 @@ class AdministratorResetTest {
     @Test
     void resetRemovesPasskeysIsListedForAuditorsAndItsLinkExpiresAfterAnHour() {
         UUID admin = fixture.person("solo", "ADMINISTRATOR");
-        jdbc.sql(
-                        """
+        jdbc.sql("""
                         INSERT INTO passkey (id, person, label, credential, public_key, signatures, verified, transports, backup_eligible, backed_up, made_at)
                         VALUES (gen_random_uuid(), ?, 'Perdida', 'a', 'b', 0, true, '{}', false, false, past_change())
-                        """)
-                .param(admin)
-                .update();
+                        """).param(admin).update();
 
         AdministratorReset.Reset reset = new AdministratorReset(data, database)
                 .reset(people.find(admin).orElseThrow().username(), "hito");

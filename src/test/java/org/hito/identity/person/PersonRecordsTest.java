@@ -195,8 +195,9 @@ class PersonRecordsTest {
                                 ErasePerson.class,
                                 Target.of(it),
                                 new ErasePerson.Reason(ErasureReason.REQUEST.name()))));
-        assertThat(people).isNotEmpty().allSatisfy(it -> assertThat(differences(it))
-                .isEmpty());
+        assertThat(people)
+                .isNotEmpty()
+                .allSatisfy(it -> assertThat(differences(it)).isEmpty());
         assertThat(roles(people.get(0))).isEmpty();
         assertThat(jdbc.sql("SELECT display_name FROM person WHERE id = ?")
                         .param(people.get(2))

@@ -274,12 +274,9 @@ class KeycloakIT {
     }
 
     private List<String> auditLogOf(PersonView person) {
-        return jdbc.queryForList(
-                """
+        return jdbc.queryForList("""
                 SELECT e.event FROM audit_entry e JOIN audit_value v USING (stream, seq)
                 WHERE stream = 'system' AND v.data::json ->> 'person' = ? ORDER BY seq
-                """,
-                String.class,
-                person.id().toString());
+                """, String.class, person.id().toString());
     }
 }

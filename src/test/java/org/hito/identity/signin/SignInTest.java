@@ -124,8 +124,9 @@ class SignInTest {
     void aListOfNamesFromOneAddressIsThrottled() {
         noPasswordMatches();
         clock.moveTo(clock.instant());
-        IntStream.range(0, 60).forEach(i -> assertThat(signIn.byPassword("name" + i, "123", "10.0.4.1"))
-                .isEmpty());
+        IntStream.range(0, 60)
+                .forEach(i -> assertThat(signIn.byPassword("name" + i, "123", "10.0.4.1"))
+                        .isEmpty());
         assertThatExceptionOfType(TooManyRequests.class)
                 .isThrownBy(() -> signIn.byPassword("name61", "123", "10.0.4.1"));
     }
@@ -162,13 +163,10 @@ class SignInTest {
         signIn.byPassword("my-password-typed-as-name", "x", "10.0.6.1");
         fail("recorded", "10.0.6.1", 4);
         waitOf("recorded", "10.0.6.1");
-        List<String> values = jdbc.sql(
-                        """
+        List<String> values = jdbc.sql("""
                         SELECT e.event || ' ' || v.data FROM audit_entry e JOIN audit_value v USING (stream, seq)
                         WHERE e.event LIKE 'identity.sign-in%'
-                        """)
-                .query(String.class)
-                .list();
+                        """).query(String.class).list();
         assertThat(values)
                 .anyMatch(it -> it.startsWith("identity.sign-in-failed")
                         && it.contains(known.id().toString()))

@@ -92,9 +92,11 @@ class BelowPathIT {
             scripts = files.filter(Files::isRegularFile).toList();
         }
 
-        assertThat(scripts).isNotEmpty().allSatisfy(script -> assertThat(Files.readString(script))
-                .as(script.toString())
-                .doesNotContainPattern(bare));
+        assertThat(scripts)
+                .isNotEmpty()
+                .allSatisfy(script -> assertThat(Files.readString(script))
+                        .as(script.toString())
+                        .doesNotContainPattern(bare));
     }
 
     @Test
@@ -125,8 +127,9 @@ class BelowPathIT {
             }
         }
 
-        assertThat(answers).hasSizeGreaterThan(30).allSatisfy((target, status) -> assertThat(status)
-                .isLessThan(400));
+        assertThat(answers)
+                .hasSizeGreaterThan(30)
+                .allSatisfy((target, status) -> assertThat(status).isLessThan(400));
     }
 
     @Test

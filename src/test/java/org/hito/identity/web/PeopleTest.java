@@ -283,8 +283,7 @@ class PeopleTest {
     }
 
     private List<String> events(UUID person) {
-        return jdbc.sql(
-                        """
+        return jdbc.sql("""
                         SELECT e.event FROM audit_entry e JOIN audit_value v USING (stream, seq)
                         WHERE v.data LIKE '%' || :person || '%' ORDER BY e.seq
                         """)

@@ -95,12 +95,10 @@ class ServiceAccountsTest {
                 "token"));
         send(patch("/api/people/" + issuer.id()), admin, "{'enabled':false,'roles':[]}", 200);
 
-        String pledge =
-                """
+        String pledge = """
                 {'data':{'initiative':'%s','contributor':'Fundación %s','project':'INITIATIVE','source':'COOPERATION',
                   'form':'CASH','amount':1000,'currency':'COP','due':'%s','purpose':'Estudios'}}
-                """
-                        .formatted(stage.initiative(), id, calendar.today());
+                """.formatted(stage.initiative(), id, calendar.today());
         String contribution =
                 "/api/contributions/" + field(send(post("/api/contributions"), system, pledge, 201), "id");
         String movement = "{'data':{'day':'" + calendar.today() + "','amount':500,'concept':'Estudio'%s}}";

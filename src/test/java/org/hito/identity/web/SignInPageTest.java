@@ -77,8 +77,10 @@ class SignInPageTest {
     void returnPathNeverPointsToAnotherSite(String to) throws Exception {
         people.person("elsewhere");
         String url = ReturnPath.checked(to);
-        assertThat(url).satisfiesAnyOf(it -> assertThat(it).isEqualTo("/"), it -> assertThat(it)
-                .matches("/[^/\\\\\r\n].*"));
+        assertThat(url)
+                .satisfiesAnyOf(
+                        it -> assertThat(it).isEqualTo("/"),
+                        it -> assertThat(it).matches("/[^/\\\\\r\n].*"));
         assertThat(to.startsWith("/%0d") || url.equals("/")).isTrue();
     }
 

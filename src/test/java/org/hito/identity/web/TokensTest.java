@@ -180,13 +180,16 @@ class TokensTest {
                 .filter(it -> it.getKey() != RequestMethod.GET && it.getValue().startsWith("/api/"))
                 .toList();
 
-        assertThat(routes).hasSizeGreaterThan(200).allSatisfy(route -> mvc.perform(
-                        request(route.getKey().asHttpMethod(), route.getValue().replaceAll("\\{[^}]+}", "1"))
+        assertThat(routes)
+                .hasSizeGreaterThan(200)
+                .allSatisfy(route -> mvc.perform(request(
+                                        route.getKey().asHttpMethod(),
+                                        route.getValue().replaceAll("\\{[^}]+}", "1"))
                                 .contentType(MediaType.APPLICATION_JSON)
                                 .content("{")
                                 .with(withToken(token)))
-                .andExpect(status().isForbidden())
-                .andExpect(jsonPath("$.detail", containsString("solo lectura"))));
+                        .andExpect(status().isForbidden())
+                        .andExpect(jsonPath("$.detail", containsString("solo lectura"))));
     }
 
     @Test

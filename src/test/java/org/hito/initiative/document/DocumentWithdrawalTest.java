@@ -105,12 +105,10 @@ class DocumentWithdrawalTest {
         Stage stage = fixture.registered();
         UUID chair = fixture.chair(stage);
         fixture.completeAllSteps(stage);
-        String file = jdbc.queryForObject(
-                """
+        String file = jdbc.queryForObject("""
                 SELECT d.id::text FROM document d JOIN creation_dossier c ON c.initiative = d.initiative
                 WHERE c.content LIKE '%' || d.id || '%' AND d.initiative = ? LIMIT 1
-                """,
-                String.class, stage.initiative());
+                """, String.class, stage.initiative());
         String dossier = "/initiatives/" + stage.initiative() + "/dossier?phase=MOBILISATION&round=1";
         String before = "&at=" + clock.instant();
         assertThat(page(200, stage.director(), "/records/document/" + file + "/annul"))

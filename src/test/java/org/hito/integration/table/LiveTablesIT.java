@@ -128,19 +128,17 @@ class LiveTablesIT {
     @ParameterizedTest
     @ValueSource(strings = {"auditor", "director", "secretary", "council1"})
     void aFindingIsReadByItsCurrentOwner(String user) {
-        String insert =
-                """
+        String insert = """
                 WITH added AS (
                   INSERT INTO finding (id, number, title, words, owner, due, writer, written_at)
                   VALUES (gen_random_uuid(), 900, 'Sin soporte', 'Falta', '%1$s', DATE '2020-01-01', '%3$s', past_change())
                   RETURNING id)
                 INSERT INTO finding_handover (finding, ordinal, owner, due, given_by, at)
                 SELECT id, 1, '%2$s', DATE '2020-02-01', '%3$s', past_change() FROM added
-                """
-                        .formatted(
-                                as.view("director").id(),
-                                as.view("secretary").id(),
-                                as.view("auditor").id());
+                """.formatted(
+                        as.view("director").id(),
+                        as.view("secretary").id(),
+                        as.view("auditor").id());
         withChange(user, insert, () -> {
             assertSame(user, "findings", list(user, "/api/findings"), "id number title status due");
             assertThat(values(rows(user, "findings"), "number due late").contains("900|2020-02-01|true"))
@@ -165,8 +163,7 @@ class LiveTablesIT {
 
     @Test
     void aSimpleRecordGetsTypedColumnsWithNames() {
-        String insert =
-                """
+        String insert = """
                 INSERT INTO inbox_todo (id, initiative, title, details, assignee, due, done, created_by)
                 SELECT gen_random_uuid(), id, '=1+1', '', director, DATE '2027-03-12', false, director FROM initiative
                 """;
@@ -190,8 +187,7 @@ class LiveTablesIT {
 
     @Test
     void anExpenseOfAContributionCountsOnceAndUndoneMovementsNotAtAll() {
-        String insert =
-                """
+        String insert = """
                 WITH added AS (
                   INSERT INTO contribution_movement (id, contribution, kind, day, amount, concept, told_by, recorded_by, recorded_at, undone)
                   SELECT gen_random_uuid(), c.id, m.kind, DATE '2020-01-01', 7, m.concept, 'test', p.proposer, past_change(), m.concept = 'undone'
@@ -225,8 +221,9 @@ class LiveTablesIT {
 
     @Test
     void thePageOfARowOpensSoThatAssessmentsCanCiteIt(@Autowired SourceTables citable) {
-        assertThat(citable.byName().keySet().stream().flatMap(it -> values(rows("secretary", it), "url").stream()
-                        .limit(1)))
+        assertThat(citable.byName().keySet().stream()
+                        .flatMap(it ->
+                                values(rows("secretary", it), "url").stream().limit(1)))
                 .hasSizeGreaterThan(20)
                 .allSatisfy(url -> Answer.of(mvc, 200, get(url).with(as.visitor("secretary"))));
     }
@@ -236,8 +233,10 @@ class LiveTablesIT {
         List<String> ids = values(rows("auditor", "organisations"), "id");
         String merge = "UPDATE organisation SET merged_into = '%s' WHERE id = '%s'".formatted(ids.get(1), ids.get(0));
 
-        withChange("auditor", merge, () -> assertThat(values(rows("auditor", "organisations"), "id"))
-                .isEqualTo(ids.subList(1, ids.size())));
+        withChange(
+                "auditor",
+                merge,
+                () -> assertThat(values(rows("auditor", "organisations"), "id")).isEqualTo(ids.subList(1, ids.size())));
     }
 
     @Test
@@ -303,21 +302,23 @@ class LiveTablesIT {
     @Test
     void aFileHasEveryBatchButNoReplacedOrCorrectedMeasurement() {
         // 1,100 days with two values each; the last value also corrects that of the first day
-        String insert =
-                """
+        String insert = """
                 INSERT INTO results_measurement (id, indicator, series, value, on_day, source, recorded_by, recorded_at, corrects)
                 SELECT md5('live' || n)::uuid, i.id, 1, n, DATE '1990-01-01' + n / 2, 'Batch test', i.responsible,
                        to_timestamp(n), CASE n WHEN 2199 THEN md5('live1')::uuid END
                 FROM generate_series(0, 2199) n, (SELECT * FROM results_indicator LIMIT 1) i
                 """;
-        withChange("auditor", insert, () -> assertThat(open("auditor", "/api/tables/measurements.csv")
-                        .getContentAsString()
-                        .lines())
-                .filteredOn(it -> it.contains("Batch test"))
-                .hasSize(1099)
-                .doesNotHaveDuplicates()
-                .anyMatch(it -> it.contains("\"1990-01-02\",\"3\""))
-                .noneMatch(it -> it.contains("1990-01-01")));
+        withChange(
+                "auditor",
+                insert,
+                () -> assertThat(open("auditor", "/api/tables/measurements.csv")
+                                .getContentAsString()
+                                .lines())
+                        .filteredOn(it -> it.contains("Batch test"))
+                        .hasSize(1099)
+                        .doesNotHaveDuplicates()
+                        .anyMatch(it -> it.contains("\"1990-01-02\",\"3\""))
+                        .noneMatch(it -> it.contains("1990-01-01")));
     }
 
     @Test
@@ -336,10 +337,7 @@ class LiveTablesIT {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
             /tables              | /api/tables/expenses.csv
             /tables/expenses     | {&quot;amount&quot;, type number}
             /tables/expenses.csv | ,"amount","currency"
@@ -462,8 +460,8 @@ class LiveTablesIT {
     }
 
     private MockHttpServletResponse open(String user, String path) {
-        return assertDoesNotThrow(
-                        () -> mvc.perform(get(path).header("Authorization", bearers.computeIfAbsent(user, as::bearer))))
+        return assertDoesNotThrow(() ->
+                        mvc.perform(get(path).header("Authorization", bearers.computeIfAbsent(user, as::bearer))))
                 .andReturn()
                 .getResponse();
     }

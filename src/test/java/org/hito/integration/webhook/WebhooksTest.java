@@ -368,8 +368,7 @@ class WebhooksTest {
                     .isEqualTo(events);
         }
         assertThat(api(get(path), 200).path("status").asString()).isEqualTo("ENABLED");
-        assertThat(jdbc.sql(
-                                """
+        assertThat(jdbc.sql("""
                                 SELECT event FROM audit_entry JOIN audit_value USING (stream, seq)
                                 WHERE event LIKE 'webhook.%' AND strpos(data::text, ?) > 0 ORDER BY seq
                                 """)
@@ -407,8 +406,9 @@ class WebhooksTest {
         restartWithKeys(KEY, "");
         create(Map.of("url", receiver.url()), 201);
         List<Webhook> encrypted = table.all();
-        assertThat(encrypted).hasSize(2).allSatisfy(it -> assertThat(it.url() + it.secret())
-                .doesNotContain("whsec_", WebhookReceiver.URL_KEY));
+        assertThat(encrypted)
+                .hasSize(2)
+                .allSatisfy(it -> assertThat(it.url() + it.secret()).doesNotContain("whsec_", WebhookReceiver.URL_KEY));
         restartWithKeys(KEY, "");
         assertThat(table.all()).as("a further start changes nothing").isEqualTo(encrypted);
 

@@ -43,8 +43,7 @@ record CouncilScenario(Chamber chamber, Council council) {
         ObjectNode rule = (ObjectNode) chamber.get("admin", body + "/rules").at("/items/0/settings");
         rule.put("secretBallot", true).put("choicesInWriting", true);
         chamber.post("admin", body + "/rules", "{from: '%s', settings: %s}".formatted(today(), rule), 201);
-        String choice =
-                """
+        String choice = """
                 {data: {title: 'Sede de la feria', text: 'Se pide elegir la sede.', about: 'OTHER', places: 1,
                         options: [{name: 'Plaza Mayor'}, {name: 'Rionegro'}],
                         by: 'MOST_VOTES', tie: 'NOBODY', way: 'WRITING', ballot: 'SECRET'}}
@@ -59,12 +58,10 @@ record CouncilScenario(Chamber chamber, Council council) {
     /** Two members stand, and one has voted for the second. */
     private void electionOfTheChair() {
         JsonNode seats = chamber.get("secretary", council.path()).path("seats");
-        String election =
-                """
+        String election = """
                 {data: {title: 'Presidencia del consejo', text: 'Se pide elegir quién preside.', about: 'CHAIR',
                         candidates: [%s, %s], from: '%s', by: 'MOST_VOTES', tie: 'NOBODY', way: 'WRITING'}}
-                """
-                        .formatted(seats.at("/1/seat"), seats.at("/2/seat"), today().plusDays(60));
+                """.formatted(seats.at("/1/seat"), seats.at("/2/seat"), today().plusDays(60));
         JsonNode asked = chamber.post("secretary", council.path() + "/choices", election, 201);
         council.ballot(
                 "council5", chamber.name("openElection", asked.path("round").asString()), "{option: '2'}");

@@ -17,8 +17,7 @@ record CreationScenario(Chamber chamber) {
     private static final String RETURN = "{vote: 'RETURN', grounds: 'Faltan las cifras de exportación'}";
 
     /** One of each kind that the check of phase I asks for. */
-    private static final String ACTORS =
-            """
+    private static final String ACTORS = """
             {actors: [
               {name: 'Comercializadora El Guadual', kind: 'FIRM', chainLink: 'FINAL_GOODS', constituted: true},
               {name: 'Gobernación de Altamira', kind: 'PUBLIC_REGIONAL'},
@@ -27,8 +26,7 @@ record CreationScenario(Chamber chamber) {
             """;
 
     /** The second connection lacks the accent of "Café tostado". */
-    private static final String MAP =
-            """
+    private static final String MAP = """
             {components: [
               {name: 'Café pergamino', role: 'INPUT', state: 'AS_IS', presence: 'HIGH'},
               {name: 'Laboratorio de catación', role: 'SUPPORT', state: 'SHOULD_BE', presence: 'LOW'},
@@ -73,10 +71,7 @@ record CreationScenario(Chamber chamber) {
 
     /** It came in at its third phase, and its council has not confirmed it yet. */
     private void broughtIn() {
-        chamber.start(
-                "bring-in-initiative",
-                "/api/initiatives/brought-in",
-                """
+        chamber.start("bring-in-initiative", "/api/initiatives/brought-in", """
                 {name: 'Flores del Oriente', phase: 'STRUCTURING',
                  decidedM1: '2024-03-11', decidedByM1: 'Junta de la Cámara del Sur', decidedM2: '2025-06-02'}
                 """);
@@ -86,8 +81,7 @@ record CreationScenario(Chamber chamber) {
         String initiative = chamber.name("taskDraftInitiative", chamber.register("Panela del Nordeste", 0));
         String task = chamber.name("taskDraft", id(chamber.workUntil(initiative, "formulate-hypothesis")));
         String file = chamber.name("taskDraftFile", chamber.upload("director", initiative, "estudio de la panela.pdf"));
-        String draft =
-                """
+        String draft = """
                 {data: {
                   hypothesis: 'La panela pulverizada puede venderse en Europa.',
                   products: [{product: 'Panela pulverizada', buyer: 'Tiendas orgánicas'}, {product: 'Miel de caña'}],
@@ -166,17 +160,13 @@ record CreationScenario(Chamber chamber) {
         chamber.passMilestone(initiative);
         chamber.answer(initiative, "map-cluster", MAP);
         chamber.passMilestone(initiative);
-        chamber.answer(
-                initiative,
-                "secure-resources",
-                """
+        chamber.answer(initiative, "secure-resources", """
                 {cash: [{contributor: 'Comercializadora El Guadual', source: 'PRIVATE', amount: 30000000, currency: 'COP',
                          status: 'SIGNED', until: '%1$s', purpose: 'Operación'}],
                  inKind: [{contributor: 'Gobernación de Altamira', source: 'REGIONAL', kind: 'SPACE', estimatedValue: 18000000,
                            description: 'Una oficina', status: 'SIGNED', until: '%1$s'}],
                  yearlyBudget: 150000000, yearsCovered: 1}
-                """
-                        .formatted(today().plusYears(1)));
+                """.formatted(today().plusYears(1)));
         chamber.answer(initiative, "design-organisation", "{}");
     }
 
@@ -195,17 +185,13 @@ record CreationScenario(Chamber chamber) {
 
     private void mobilise(String initiative, String actors) {
         chamber.answer(initiative, "identify-actors", actors);
-        chamber.answer(
-                initiative,
-                "record-commitments",
-                """
+        chamber.answer(initiative, "record-commitments", """
                 {commitments: [
                   {actor: 'Gobernación de Altamira', kindOfCommitment: 'MONEY', description: 'Operación del primer año',
                    amount: 120000000, currency: 'COP', signatory: 'Secretaría de Agricultura', until: '%1$s'},
                   {actor: 'Comercializadora El Guadual', kindOfCommitment: 'TIME', description: 'Lidera el grupo de mercados',
                    hoursPerMonth: 8, signatory: 'Gerencia', until: '%1$s'}]}
-                """
-                        .formatted(today().plusYears(1)));
+                """.formatted(today().plusYears(1)));
     }
 
     private List<String> openSteps(String initiative) {

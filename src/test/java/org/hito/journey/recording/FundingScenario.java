@@ -97,8 +97,7 @@ record FundingScenario(Chamber chamber) {
     }
 
     private String pledge(String initiative, String project, long amount, String currency) {
-        String pledge =
-                """
+        String pledge = """
                 {data: {initiative: '%1$s', project: '%2$s', contributor: '%3$s', source: 'COOPERATION', form: 'CASH',
                         amount: %4$s, currency: '%5$s', pledgedOn: '%6$s', due: '%6$s', purpose: 'Donación de %4$s'}}
                 """;

@@ -101,8 +101,7 @@ record IntegrationScenario(Chamber chamber) {
     }
 
     private void importPreview() {
-        String file =
-                """
+        String file = """
                 Nombre,Tipo,Municipio
                 Viveros El Retoño,Empresa,Rionegro
                 Empaques La Ceja,Empresa,La Ceja

@@ -101,9 +101,7 @@ record ModelScenario(Chamber chamber) {
                 .reminder("Task_legal-review", "P3D", "remindDelegate", "")
                 .replace("sourceRef=\"Task_legal-review\"", "sourceRef=\"ServiceTask_Erp\"")
                 .replace("<bpmn:outgoing>Flow_WriteNarrative_SubmitMilestone<", "<bpmn:outgoing>To_Erp<")
-                .replace(
-                        "<bpmn:userTask id=\"UserTask_SubmitMilestone\"",
-                        """
+                .replace("<bpmn:userTask id=\"UserTask_SubmitMilestone\"", """
                         <bpmn:serviceTask id="ServiceTask_Erp" name="Crear centro de costo" camunda:type="external" camunda:topic="erp-cost-centre">
                           <bpmn:extensionElements><camunda:inputOutput>
                             <camunda:inputParameter name="reference">${initiativeReference}</camunda:inputParameter>

@@ -75,8 +75,7 @@ record MoneyScenario(Chamber chamber) {
 
     /** The file names no funder, so Hito remembers the agreement as the default for files with these headings. */
     private void rememberedLayout(String initiative, String agreement) {
-        String file =
-                """
+        String file = """
                 Fecha,Tipo,Comprobante,Valor,Concepto,Pagado a
                 2026-06-12,Gasto,CE-31,1200000,Alquiler del salón,Hotel La Ceiba
                 2026-06-19,Gasto,CE-32,800000,Refrigerios,Panadería El Trigal
@@ -94,14 +93,10 @@ record MoneyScenario(Chamber chamber) {
     /** The funder signs a new agreement, and 4 million that were left of the old one move to it. */
     private void transfer(String initiative, String agreement) {
         JsonNode next = chamber.post(
-                "director",
-                "/api/contributions",
-                """
+                "director", "/api/contributions", """
                 {data: {initiative: '%s', project: 'INITIATIVE', contributor: 'Gobernación de Monteverde', source: 'REGIONAL',
                         form: 'CASH', amount: 20000000, currency: 'COP', pledgedOn: '%s', due: '%s', purpose: 'Convenio 051'}}
-                """
-                        .formatted(initiative, today(), today().plusMonths(6)),
-                201);
+                """.formatted(initiative, today(), today().plusMonths(6)), 201);
         chamber.post(
                 "director",
                 "/api/contributions/" + agreement + "/transfers",

@@ -35,8 +35,7 @@ record PeopleScenario(Chamber chamber) {
                 .path("token")
                 .asString();
         chamber.client().useToken("marcela", token);
-        String draft =
-                """
+        String draft = """
                 {data: {name: 'Quesos del Altiplano', opportunity: 'Los hoteles de la costa importan quesos madurados.',
                         municipalities: [{municipality: 'Entrerríos'}, {municipality: 'Belmira'}]}}
                 """;

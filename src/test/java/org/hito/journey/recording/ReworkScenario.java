@@ -9,16 +9,14 @@ import tools.jackson.databind.JsonNode;
 /** Drafts ahead, reworks and revises. The team works on the pages, so that rows have the ids that a browser gives them. */
 record ReworkScenario(Chamber chamber) {
 
-    private static final String PLAN =
-            """
+    private static final String PLAN = """
             {actions: [
               {axis: 'INTERNATIONALISATION', action: 'Feria de Seattle', deliverable: 'Diez citas', %1$s},
               {axis: 'INNOVATION', action: 'Comprar tostadora', deliverable: 'Una tostadora', %1$s},
               {axis: 'NETWORKS_COOPERATION', action: 'Mesa de catadores', deliverable: 'Seis catas', %1$s}]}
             """;
 
-    private static final String ACTORS =
-            """
+    private static final String ACTORS = """
             {actors: [
               {name: 'Cultivos de %1$s', kind: 'FIRM', chainLink: 'RAW_MATERIAL', constituted: true, municipality: 'Envigado'},
               {name: 'Envasadora de %1$s', kind: 'FIRM', chainLink: 'FINAL_GOODS', constituted: true, municipality: 'Envigado'},
@@ -54,8 +52,7 @@ record ReworkScenario(Chamber chamber) {
     /** One cell of phase III's cash is filled in ahead, and then the other row's pledge is withdrawn. */
     private void resourcesDraftedAhead() throws Exception {
         String initiative = chamber.name("draftedResources", chamber.register("Plátano de Urabá", 0));
-        String pledge =
-                """
+        String pledge = """
                 {actor: '%1$s', kindOfCommitment: 'MONEY', description: 'Aporte de %1$s', amount: %2$s, currency: 'COP',
                  signatory: 'Gerencia', until: '%3$s'}
                 """;
@@ -81,14 +78,10 @@ record ReworkScenario(Chamber chamber) {
     private void reworkedActors() throws Exception {
         String initiative = chamber.name("reworkedActors", chamber.register("Apicultura del Norte", 0));
         chamber.answer(initiative, "identify-actors", ACTORS.formatted("Valleflor"));
-        chamber.answer(
-                initiative,
-                "record-commitments",
-                """
+        chamber.answer(initiative, "record-commitments", """
                 {commitments: [{actor: 'Cultivos de Valleflor', kindOfCommitment: 'TIME', description: 'Convoca a los apicultores',
                                 hoursPerMonth: 6, signatory: 'Gerencia', until: '%s'}]}
-                """
-                        .formatted(today().plusYears(1)));
+                """.formatted(today().plusYears(1)));
         chamber.submit(initiative);
 
         rework(initiative, "identify-actors", "La universidad no ha confirmado")

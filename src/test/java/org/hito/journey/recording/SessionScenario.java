@@ -111,8 +111,7 @@ record SessionScenario(Chamber chamber, Council council) {
     }
 
     private String election() {
-        String choice =
-                """
+        String choice = """
                 {data: {title: 'Mercado de la misión', text: 'Se pide elegir el destino.', about: 'OTHER', places: 1,
                         options: [{name: 'Chile'}, {name: 'Panamá'}], by: 'MOST_VOTES', tie: 'NOBODY', way: 'SESSION'}}
                 """;

@@ -20,12 +20,10 @@ class ChangeSummaryTest {
     private static final String PHASE = "bpmn/creation/phase-strategy.bpmn";
     private static final String TABLE = "bpmn/creation/phase-readiness.dmn";
     private static final String FORM = "forms/council/verify-condition.form";
-    private static final String REVIEW =
-            """
+    private static final String REVIEW = """
             {name: 'Visar', nameEnglish: 'Endorse', instructions: 'Vise.', review: true, who: 'legal', limit: 7,
              condition: 'costo >='}""";
-    private static final String COSTS =
-            """
+    private static final String COSTS = """
             {name: 'Costos', nameEnglish: 'Costs', instructions: 'Estime.', who: 'director',
              questions: [{label: 'Costo', labelEnglish: 'Cost', type: 'NUMBER', required: true}]}""";
 
@@ -129,8 +127,9 @@ class ChangeSummaryTest {
                 "{value: 5, rules: [{description: 'Al menos tres'}, {description: 'Menos de 5'}, {description: '3 o más'}]}");
 
         assertThat(warnings(Map.of(), Map.of()))
-                .satisfiesExactly(it -> assertThat(it).contains("Al menos tres"), it -> assertThat(it)
-                        .contains("3 o más"));
+                .satisfiesExactly(
+                        it -> assertThat(it).contains("Al menos tres"),
+                        it -> assertThat(it).contains("3 o más"));
     }
 
     @Test

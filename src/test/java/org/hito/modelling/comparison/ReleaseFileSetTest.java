@@ -24,9 +24,8 @@ class ReleaseFileSetTest {
     private static final String TABLE = "bpmn/creation/size.dmn";
     private static final String TEXTS = "i18n/models_en.properties";
 
-    private static final Map<String, String> FILES = Map.of(
-            PROCESS,
-            """
+    private static final Map<String, String> FILES =
+            Map.of(PROCESS, """
             <definitions xmlns="http://www.omg.org/spec/BPMN/20100524/MODEL" xmlns:c="http://camunda.org/schema/1.0/bpmn"
                 xmlns:di="http://www.omg.org/spec/BPMN/20100524/DI" exporterVersion="5.1">
               <process id="permit" name="Permit">
@@ -46,17 +45,13 @@ class ReleaseFileSetTest {
               </process>
               <di:BPMNDiagram id="picture"/>
             </definitions>
-            """,
-            FORM,
-            """
+            """, FORM, """
             {"id": "apply", "title": "Application", "components": [
               {"id": "Field_1", "key": "urgent", "type": "checkbox", "label": "Urgent?", "layout": {"row": "Row_1"}},
               {"key": "risk", "type": "radio", "label": "Risk", "values": [{"value": "HIGH", "label": "High"}]},
               {"key": "cost", "type": "number", "label": "Cost", "validate": {"required": true, "max": 10}}
             ]}
-            """,
-            TABLE,
-            """
+            """, TABLE, """
             <definitions xmlns="https://www.omg.org/spec/DMN/20191111/MODEL/" xmlns:b="http://bpmn.io/schema/dmn/biodi/2.0">
               <decision id="size" name="Size"><decisionTable hitPolicy="FIRST">
                 <input id="in" label="Firms" b:width="100"><inputExpression><text>firms</text></inputExpression></input>
@@ -65,16 +60,10 @@ class ReleaseFileSetTest {
                 <rule id="few"><inputEntry><text/></inputEntry><outputEntry><text>false</text></outputEntry></rule>
               </decisionTable></decision>
             </definitions>
-            """,
-            TEXTS,
-            "permit.apply=Ask");
+            """, TEXTS, "permit.apply=Ask");
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            quoteCharacter = '`',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
             director        | secretary,legal | Step “Apply”; Who does it: director → secretary, group legal
             P1D             | P5D             | Step “Apply”; Time allowed: 1 working day → 5 working days
             Be brief.       | Explain.        | Step “Apply”; Help or message: Be brief. → Explain.
@@ -104,10 +93,7 @@ class ReleaseFileSetTest {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
             "picture" | "drawing"
             "Team"    | "Office"
             "first"   | "redrawn"
@@ -123,9 +109,7 @@ class ReleaseFileSetTest {
 
     @Test
     void describesANewStepAndNamesTheElementsToMark() {
-        FileChanges changes = edit(
-                "targetRef=\"choice\"/>",
-                """
+        FileChanges changes = edit("targetRef=\"choice\"/>", """
                 targetRef="sign"/><userTask id="sign" name="Sign" c:formRef="apply"/>
                 <sequenceFlow id="next" sourceRef="sign" targetRef="end"/>
                 """);

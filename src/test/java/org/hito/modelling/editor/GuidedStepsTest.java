@@ -283,8 +283,7 @@ class GuidedStepsTest {
     private static String review(String who, String condition) {
         return """
                 {name: 'Revisión jurídica', nameEnglish: 'Legal review', instructions: 'Revise.', review: true,
-                 who: '%s', condition: "%s", limit: 7}"""
-                .formatted(who, condition);
+                 who: '%s', condition: "%s", limit: 7}""".formatted(who, condition);
     }
 
     private void assertUsable(String file, String change) {

@@ -96,9 +96,10 @@ class BulkMigrationIT extends MigrationTestBase {
             blocker.setAutoCommit(false);
             sql.execute("SELECT 1 FROM inbox_task WHERE initiative = '%s' FOR UPDATE".formatted(victim.initiative()));
             call(admin, 202, bulk, request);
-            await().atMost(PATIENCE).until(() -> sql.executeQuery(
-                            "SELECT pg_terminate_backend(pid) FROM pg_locks WHERE NOT granted AND pg_backend_pid() = ANY (pg_blocking_pids(pid))")
-                    .next());
+            await().atMost(PATIENCE)
+                    .until(() -> sql.executeQuery(
+                                    "SELECT pg_terminate_backend(pid) FROM pg_locks WHERE NOT granted AND pg_backend_pid() = ANY (pg_blocking_pids(pid))")
+                            .next());
             assertThat(queue.progress(source.id()).migrated()).isBetween(before, total - 1);
             assertThat(state(victim)).isEqualTo(untouched);
             assertThat(read(admin, bulk)).contains("Migración en curso");

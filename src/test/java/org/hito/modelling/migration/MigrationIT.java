@@ -235,9 +235,11 @@ class MigrationIT extends MigrationTestBase {
     void correctionTaskShowsTheReasonAndIsRemovedWithItsReview() {
         activateUnchecked(twoReviews());
         Stage stage = at("dos");
-        creation.work(stage, data -> data.put("reviewDecision2", "SEND_BACK")
-                .put("reviewReason2", "Falta la firma")
-                .remove("approvalReason2"));
+        creation.work(
+                stage,
+                data -> data.put("reviewDecision2", "SEND_BACK")
+                        .put("reviewReason2", "Falta la firma")
+                        .remove("approvalReason2"));
 
         assertThat(taskPage(stage, "correct-dos")).contains("Falta la firma");
 
@@ -250,13 +252,17 @@ class MigrationIT extends MigrationTestBase {
     void aReviewThatSentWorkBackIsAskedAgainWhenItsReleaseReturns() {
         activateUnchecked(twoReviews());
         Stage first = at("uno");
-        creation.work(first, data -> data.put("reviewDecision", "SEND_BACK")
-                .put("reviewReason", "Falta")
-                .remove("approvalReason"));
+        creation.work(
+                first,
+                data -> data.put("reviewDecision", "SEND_BACK")
+                        .put("reviewReason", "Falta")
+                        .remove("approvalReason"));
         Stage second = at("dos");
-        creation.work(second, data -> data.put("reviewDecision2", "SEND_BACK")
-                .put("reviewReason2", "Falta")
-                .remove("approvalReason2"));
+        creation.work(
+                second,
+                data -> data.put("reviewDecision2", "SEND_BACK")
+                        .put("reviewReason2", "Falta")
+                        .remove("approvalReason2"));
         creation.workOn(second, "correct-dos");
         Stage approved = at("assess-environment");
         activate(Map.of());
@@ -268,9 +274,12 @@ class MigrationIT extends MigrationTestBase {
         assertThat(migrate(first, "CATCH_UP")).contains("STEP_SKIPPED UserTask_Uno");
         assertThat(creation.openSteps(first)).containsExactlyInAnyOrder("assess-environment", "uno");
         assertThat(migrate(second, "CATCH_UP")).contains("STEP_SKIPPED UserTask_Dos");
-        creation.workOn(second, "dos", data -> data.put("reviewDecision2", "SEND_BACK")
-                .put("reviewReason2", "Aún")
-                .remove("approvalReason2"));
+        creation.workOn(
+                second,
+                "dos",
+                data -> data.put("reviewDecision2", "SEND_BACK")
+                        .put("reviewReason2", "Aún")
+                        .remove("approvalReason2"));
         creation.workOn(second, "correct-dos");
         assertThat(creation.openSteps(second)).containsExactlyInAnyOrder("assess-environment", "dos");
         creation.workOn(
@@ -746,12 +755,9 @@ class MigrationIT extends MigrationTestBase {
     private static Map<String, String> withField(Map<String, String> files, String type, String key) {
         files.computeIfPresent(
                 "forms/creation/review.form",
-                (name, form) -> form.replace(
-                        "\"components\": [",
-                        """
+                (name, form) -> form.replace("\"components\": [", """
                 "components": [{"id": "Field_0", "type": "%s", "key": "%s", "label": "Requiere permiso"},
-                """
-                                .formatted(type, key)));
+                """.formatted(type, key)));
         return files;
     }
 

@@ -47,8 +47,7 @@ class UnaskedQuestionMigrationIT extends MigrationTestBase {
     void theRehearsalNamesANewRequiredQuestionOfAFinishedStepOnce() {
         Stage finished = at("identify-actors");
         Stage open = at("formulate-hypothesis");
-        String questions =
-                """
+        String questions = """
                 {"id": "Field_motto", "type": "textfield", "key": "motto", "label": "Lema", "validate": {"required": true}},
                 {"id": "Field_colour", "type": "textfield", "key": "colour", "label": "Color"},
                 """;

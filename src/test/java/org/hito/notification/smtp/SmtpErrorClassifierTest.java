@@ -12,10 +12,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 class SmtpErrorClassifierTest {
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
                     MAIL_FROM | SIGN_IN_REQUIRED   | 530 5.7.0 Must issue a STARTTLS command first
                     RCPT_TO   | SIGN_IN_REQUIRED   | 530 5.7.57 Client not authenticated to send mail
                     DATA      | SIGN_IN_REQUIRED   | 530 denied

@@ -110,10 +110,7 @@ class SmtpOAuth2IT {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
                     401 | {"error":"invalid_client","error_description":"s3~cr+t&= expired"} | TOKEN_REJECTED    | invalid_client … expired
                     200 | {"token_type":"Bearer"}                                            | TOKEN_REJECTED    | without an access token
                     200 | <html>Sign in</html>                                               | TOKEN_REJECTED    | HTTP 200
@@ -125,9 +122,10 @@ class SmtpOAuth2IT {
         status = code;
         response = body;
 
-        application().run(context -> assertThat(assertFails(context, reason).detail())
-                .contains(detail)
-                .doesNotContain(SECRET));
+        application()
+                .run(context -> assertThat(assertFails(context, reason).detail())
+                        .contains(detail)
+                        .doesNotContain(SECRET));
         assertThat(smtp.getReceivedMessages()).isEmpty();
     }
 
@@ -150,11 +148,13 @@ class SmtpOAuth2IT {
         "spring.mail.username,''"
     })
     void incompleteOrUnsafeSettingsStopTheStart(String setting, String value) {
-        application().withPropertyValues(setting + "=" + value).run(context -> assertThat(context)
-                .getFailure()
-                .rootCause()
-                .isInstanceOf(StartupRefused.class)
-                .hasMessageContaining(setting));
+        application()
+                .withPropertyValues(setting + "=" + value)
+                .run(context -> assertThat(context)
+                        .getFailure()
+                        .rootCause()
+                        .isInstanceOf(StartupRefused.class)
+                        .hasMessageContaining(setting));
     }
 
     private ApplicationContextRunner application() {

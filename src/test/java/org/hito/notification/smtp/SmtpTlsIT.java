@@ -99,8 +99,9 @@ class SmtpTlsIT {
     @Test
     void theConnectionTestAtStartupUsesTlsToo() {
         server.offeringStartTls(tls);
-        withPassword().withPropertyValues("spring.mail.test-connection=true").run(context -> assertThat(context)
-                .hasNotFailed());
+        withPassword()
+                .withPropertyValues("spring.mail.test-connection=true")
+                .run(context -> assertThat(context).hasNotFailed());
 
         assertThat(server.commands()).contains("tls AUTH").doesNotContain("plain AUTH");
     }
@@ -177,9 +178,10 @@ class SmtpTlsIT {
     void aWrongPasswordIsExplained() {
         server.replying("AUTH", "535 5.7.8 Authentication credentials invalid");
 
-        withPassword().run(context -> assertThat(
-                        assertFails(context, FailureReason.PASSWORD_REJECTED).detail())
-                .contains("535 5.7.8"));
+        withPassword()
+                .run(context -> assertThat(assertFails(context, FailureReason.PASSWORD_REJECTED)
+                                .detail())
+                        .contains("535 5.7.8"));
     }
 
     private ApplicationContextRunner withPassword() {

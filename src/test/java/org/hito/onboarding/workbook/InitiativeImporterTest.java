@@ -59,10 +59,7 @@ class InitiativeImporterTest {
 
         assertThat(read.path("faults")).isEmpty();
         assertThat(read.path("warnings")).isEmpty();
-        assertThat(read.at("/data/actors/0"))
-                .isEqualTo(
-                        json.readTree(
-                                """
+        assertThat(read.at("/data/actors/0")).isEqualTo(json.readTree("""
                 {"name":"Trapiche La Cañada","taxId":"901.777.001-0","kind":"FIRM","chainLink":"FINAL_GOODS",
                  "size":"MICRO","anchor":true,"constituted":true,"municipality":"Jardín"}
                 """));
@@ -99,10 +96,7 @@ class InitiativeImporterTest {
 
     @Test
     void exportedValuesThatTheFormCannotHoldAreNamed() throws Exception {
-        JsonNode read = read(
-                "",
-                csv(
-                        """
+        JsonNode read = read("", csv("""
                 Name,Tax id (NIT),Kind of actor,Size,Links of the chain,Anchor firm,Legally constituted,Municipality
                 Mill,,Firm,Small,Raw material and inputs; Infrastructure,No,No,Andes
                 Bank,,Financial institution,Large,,No,,Andes
@@ -129,10 +123,7 @@ class InitiativeImporterTest {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
             Monto | amount | 6.164 | 7.25 | '' | 6.16 | ROUNDED
             Monto | amount | 6.164 | 7,25 | '' | 6164 | ''
             Monto | amount | 6.164 | 7 | '' | 6164 | ''
@@ -167,11 +158,7 @@ class InitiativeImporterTest {
     @ParameterizedTest
     @ValueSource(strings = {"Pregunta;Respuesta\n", ""})
     void readsQuestionsDownTheSheet(String headings) throws Exception {
-        JsonNode read = read(
-                "",
-                csv(
-                        headings
-                                + """
+        JsonNode read = read("", csv(headings + """
                 Nombre de la iniciativa;Cluster del Sur
                 Color favorito;Azul
                 ¿En qué punto está la iniciativa?;Fase 3
@@ -277,9 +264,7 @@ class InitiativeImporterTest {
     void thePagesAskOnceAndFillTheFormOnlyFromAValidFile() throws Exception {
         String columns = redirect(multipart(PAGE + "/file")
                 .file(sample("unknown-yes-word.xlsx"))
-                .file(
-                        csv(
-                                """
+                .file(csv("""
                 Actor que se compromete;Tipo de compromiso;Detalle;Monto;Moneda;¿Quién lo asumió?;Fin
                 Instituto Río Claro;Dinero;Paga el estudio;1.250;USD;Ana;2027-12-31
                 """))

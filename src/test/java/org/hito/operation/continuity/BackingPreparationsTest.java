@@ -78,8 +78,9 @@ class BackingPreparationsTest {
         expiringBackings.openDueTasks();
         expiringBackings.openDueTasks();
 
-        assertThat(waiting(council.director(), plan)).singleElement().satisfies(task -> assertThat(task.due())
-                .isEqualTo(calendar.endOf(last)));
+        assertThat(waiting(council.director(), plan))
+                .singleElement()
+                .satisfies(task -> assertThat(task.due()).isEqualTo(calendar.endOf(last)));
         assertThat(waiting(council.chair(), plan)).isEmpty();
         fixture.run(
                 council.director(),
@@ -146,8 +147,7 @@ class BackingPreparationsTest {
     void phaseOnePoliciesAndLocalGovernmentsAreListedAutomatically() {
         SubmittedMilestone council = fixture.council(3);
         int year = calendar.today().getYear() + 3;
-        jdbc.sql(
-                        """
+        jdbc.sql("""
                         INSERT INTO inbox_entry (id, task, process, element, form, deployment, form_version, business_key, initiative, data, author, at)
                         VALUES (:id, :task, 'phase-mobilisation', 'UserTask_FormulateHypothesis', 'formulate-hypothesis', 'd', 1, :key, :initiative, :data, :author, past_change())
                         """)
@@ -211,8 +211,10 @@ class BackingPreparationsTest {
 
     private List<MyTasks.TaskView> waiting(UUID person, Backing backing) {
         return fixture
-                .as(person, () -> tasks.page(backing.initiative(), MyTasks.Scope.BOTH, null, 50)
-                        .items())
+                .as(
+                        person,
+                        () -> tasks.page(backing.initiative(), MyTasks.Scope.BOTH, null, 50)
+                                .items())
                 .stream()
                 .filter(it -> it.definition().equals("prepare-coming-end")
                         && backing.name().equals(it.subject()))

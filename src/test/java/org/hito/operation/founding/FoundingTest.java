@@ -110,12 +110,16 @@ class FoundingTest {
                     second(data).put("holder", adviser.toString());
                 }))
                 .isInstanceOf(FormInvalid.class);
-        assertThatThrownBy(() -> fixture.workOn(stage, "name-advisers", data -> first(data)
-                        .put("firm", firm)
-                        .put("holder", adviser.toString())
-                        .remove("post")))
-                .isInstanceOfSatisfying(FormInvalid.class, it -> assertThat(it.fieldErrors())
-                        .containsExactly(FieldError.of("seats[0].post", "required")));
+        assertThatThrownBy(() -> fixture.workOn(
+                        stage,
+                        "name-advisers",
+                        data -> first(data)
+                                .put("firm", firm)
+                                .put("holder", adviser.toString())
+                                .remove("post")))
+                .isInstanceOfSatisfying(
+                        FormInvalid.class,
+                        it -> assertThat(it.fieldErrors()).containsExactly(FieldError.of("seats[0].post", "required")));
         does(stage, "name-advisers", data -> first(data).put("firm", firm).put("holder", adviser.toString()));
 
         UUID council = fixture.initiative(stage).advisoryBody();
@@ -262,9 +266,10 @@ class FoundingTest {
                         Target.of(places.get(0).firm()),
                         new MergeRequest(places.get(1).firm().toString(), null, null, "Son la misma", null)));
 
-        does(stage, "name-advisers", data -> assertThat(
-                        second(data).path("holder").asString())
-                .isEqualTo("LATER"));
+        does(
+                stage,
+                "name-advisers",
+                data -> assertThat(second(data).path("holder").asString()).isEqualTo("LATER"));
 
         assertThat(fixture.openSteps(stage)).doesNotContain("name-advisers");
     }

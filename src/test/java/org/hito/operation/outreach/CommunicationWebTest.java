@@ -77,8 +77,7 @@ class CommunicationWebTest {
                 .formatted(
                         row.formatted("FIRMS", "MONTHLY", TODAY.minusDays(40)),
                         row.formatted("ACADEMIA", "AS_NEEDED", TODAY.plusDays(3)));
-        jdbc.sql(
-                        """
+        jdbc.sql("""
                         INSERT INTO inbox_entry (id, task, process, element, form, deployment, form_version, business_key, initiative, data, author, at)
                         VALUES (gen_random_uuid(), :key, 'phase-implementation', 'UserTask_PlanCommunication', 'plan-communication', '-', 1,
                           :key, :initiative, :data, :author, past_change())
@@ -91,13 +90,9 @@ class CommunicationWebTest {
     }
 
     private static MockHttpServletRequestBuilder told(String path, LocalDate day) {
-        return post("/api" + path)
-                .contentType("application/json")
-                .content(
-                        """
+        return post("/api" + path).contentType("application/json").content("""
                         {"data":{"audience":"FIRMS","means":["TAILORED_TALKS"],"told":"Un desayuno con talleres","day":"%s","reach":120}}
-                        """
-                                .formatted(day));
+                        """.formatted(day));
     }
 
     private String api(int status, MockHttpServletRequestBuilder request, UUID person) {

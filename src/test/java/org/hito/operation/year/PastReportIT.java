@@ -142,13 +142,10 @@ class PastReportIT extends YearTestBase {
     private String indicator(LocalDate baselineDay) {
         ObjectNode data =
                 read("/forms/define-indicator?initiative=" + stage.initiative()).withObject("/data");
-        data.setAll(JSON.readTree(
-                        """
+        data.setAll(JSON.readTree("""
 {"subject":"INITIATIVE","name":"Talleres","unit":"talleres","direction":"UP","area":"FIRMS","level":"FINAL","source":"Censo",
 "frequency":"YEARLY","known":"YES","baseline":7,"baselineDate":"%s","baselineSource":"Censo","targets":[{"value":90,"by":"%d-12-31"}]}
-"""
-                                .formatted(baselineDay, year))
-                .asObject());
+""".formatted(baselineDay, year)).asObject());
         return send(201, home + "/indicators", Map.of("data", data)).path("id").asString();
     }
 
@@ -157,10 +154,11 @@ class PastReportIT extends YearTestBase {
         try (ReadableWorkbook workbook =
                 new ReadableWorkbook(new ByteArrayInputStream(report("xlsx", period, stage.director())))) {
             for (Sheet sheet : workbook.getSheets().toList()) {
-                sheet.read().forEach(row -> text.append(row.stream()
-                                .map(it -> it == null ? "" : it.getText())
-                                .toList())
-                        .append('\n'));
+                sheet.read()
+                        .forEach(row -> text.append(row.stream()
+                                        .map(it -> it == null ? "" : it.getText())
+                                        .toList())
+                                .append('\n'));
             }
         }
         return text.toString();

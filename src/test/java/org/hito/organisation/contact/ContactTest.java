@@ -245,15 +245,10 @@ class ContactTest {
 
     /** Searches the whole database and returns the tables that contain the text. */
     private List<String> textsWith(String words) {
-        return jdbc
-                .sql(
-                        """
+        return jdbc.sql("""
                         SELECT table_name FROM information_schema.tables
                         WHERE table_schema = current_schema() AND table_type = 'BASE TABLE' AND table_name NOT LIKE 'act\\_%'
-                        """)
-                .query(String.class)
-                .list()
-                .stream()
+                        """).query(String.class).list().stream()
                 .filter(table -> jdbc.sql(
                                 "SELECT EXISTS (SELECT 1 FROM " + table + " t WHERE position(? IN t::text) > 0)")
                         .param(words)

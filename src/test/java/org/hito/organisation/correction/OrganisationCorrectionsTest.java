@@ -138,14 +138,10 @@ class OrganisationCorrectionsTest {
 
     @Test
     void aDependentRecordIsDescribedOnlyToItsTeam() {
-        jdbc.update(
-                """
+        jdbc.update("""
                 INSERT INTO business_need (id, initiative, organisation, what, source, said_on, at)
                 VALUES (?::uuid, ?, ?::uuid, 'Crédito', 'CALL', CAST(past_change() AT TIME ZONE 'America/Bogota' AS date), past_change())
-                """,
-                UUID.randomUUID().toString(),
-                stage.initiative(),
-                firm);
+                """, UUID.randomUUID().toString(), stage.initiative(), firm);
         try {
             assertThat(annul(409, director).at("/records/0/type").asString()).isEqualTo("need");
             assertThat(annul(409, fixture.registered().director())

@@ -159,15 +159,10 @@ class AdmissionTest {
     @Test
     void organisationThatOnlyContributesIsListedAsAContributor() {
         Stage stage = fixture.registered();
-        send(
-                201,
-                stage,
-                post("/api/contributions"),
-                """
+        send(201, stage, post("/api/contributions"), """
                 {"data":{"initiative":"%s","project":"INITIATIVE","contributor":"%s","source":"PRIVATE","form":"CASH","amount":9,
                  "currency":"COP","due":"2031-01-15","purpose":"Estudios"}}
-                """
-                        .formatted(stage.initiative(), firm));
+                """.formatted(stage.initiative(), firm));
 
         assertThat(standing(stage)).isEqualTo("CONTRIBUTOR []");
     }

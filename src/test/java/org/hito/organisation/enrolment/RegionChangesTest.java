@@ -188,7 +188,8 @@ class RegionChangesTest extends AuditedCommandsCheck {
         return api.get(stage.director(), "/api/initiatives/" + stage.initiative() + "/actors")
                 .path("items")
                 .valueStream()
-                .collect(Collectors.toMap(it -> it.at("/actor/municipality").asString(), it -> it.path("standing")
-                        .asString()));
+                .collect(Collectors.toMap(
+                        it -> it.at("/actor/municipality").asString(),
+                        it -> it.path("standing").asString()));
     }
 }

@@ -204,13 +204,10 @@ class OrganisationMergerTest extends AuditedCommandsCheck {
 
     @Test
     void everyForeignKeyToOrganisationIsCoveredByTheMerge() {
-        List<String> pointing = jdbc.sql(
-                        """
+        List<String> pointing = jdbc.sql("""
                         SELECT conrelid::regclass::text FROM pg_constraint
                         WHERE contype = 'f' AND confrelid = 'organisation'::regclass AND conrelid <> 'organisation'::regclass ORDER BY 1
-                        """)
-                .query(String.class)
-                .list();
+                        """).query(String.class).list();
         List<String> moved = new ArrayList<>(movedTables());
         moved.add("organisation_identity");
         // activity codes stay with the merged organisation, and their query follows the merge
@@ -263,13 +260,10 @@ class OrganisationMergerTest extends AuditedCommandsCheck {
         String goes = made("Tarde B " + UUID.randomUUID(), taxId(), "Bello");
         merge(200, stays, goes, "");
 
-        jdbc.sql(
-                        """
+        jdbc.sql("""
                         INSERT INTO enrolment (id, initiative, organisation, chain_link, requested_by, requested_at, status)
                         VALUES (gen_random_uuid(), ?, ?::uuid, 'MACHINERY', ?, past_change(), 'DROPPED')
-                        """)
-                .params(stage.initiative(), goes, stage.director())
-                .update();
+                        """).params(stage.initiative(), goes, stage.director()).update();
 
         assertThat(jdbc.sql("SELECT organisation::text FROM enrolment WHERE initiative = ?")
                         .param(stage.initiative())
@@ -280,14 +274,10 @@ class OrganisationMergerTest extends AuditedCommandsCheck {
         jdbc.sql("DELETE FROM enrolment WHERE initiative = ?")
                 .param(stage.initiative())
                 .update();
-        assertThat(jdbc.sql(
-                                """
+        assertThat(jdbc.sql("""
                                 SELECT tgrelid::regclass::text FROM pg_trigger t JOIN pg_proc p ON p.oid = t.tgfoid
                                 WHERE p.proname = 'actor_points_to_living'
-                                """)
-                        .query(String.class)
-                        .list())
-                .containsExactlyInAnyOrderElementsOf(movedTables());
+                                """).query(String.class).list()).containsExactlyInAnyOrderElementsOf(movedTables());
     }
 
     @Test
@@ -349,13 +339,10 @@ class OrganisationMergerTest extends AuditedCommandsCheck {
                         "INSERT INTO operation_agreement (initiative, version, text, person, at) VALUES (?, 1, 'Derechos', ?, past_change())")
                 .params(stage.initiative(), stage.director())
                 .update();
-        jdbc.sql(
-                        """
+        jdbc.sql("""
                         INSERT INTO operation_signature (id, initiative, version, organisation, signer, signed_on, on_paper, evidence, person, at)
                         VALUES (gen_random_uuid(), ?, 1, ?::uuid, 'Ana Ruiz', CAST(past_change() AT TIME ZONE 'America/Bogota' AS date), true, '{}', ?, past_change())
-                        """)
-                .params(stage.initiative(), organisation, stage.director())
-                .update();
+                        """).params(stage.initiative(), organisation, stage.director()).update();
     }
 
     private void named(CreationFixture.Stage stage, String name) {

@@ -83,13 +83,11 @@ class HostileInputTest {
             "[null]",
             "{\"a\":{\"b\":1}}");
 
-    private static final String CONTACT =
-            """
+    private static final String CONTACT = """
             {"data":{"name":"Ana","mail":"ana@firma.co","purpose":"NEWS","obtained":"BY_MAIL","consentedOn":"2024-03-01","consented":true}}
             """;
 
-    private static final String SPENDING =
-            """
+    private static final String SPENDING = """
             {"data":{"spentOn":"2024-03-01","amount":1,"concept":"Ensayos","payee":"Universidad","purpose":"STUDIES"}}
             """;
 
@@ -263,23 +261,20 @@ class HostileInputTest {
         return """
                {"data":{"name":"Firma %s","taxId":"%s","kind":"FIRM","size":"SMALL","chainLinks":["MACHINERY"],"anchor":true,
                 "constituted":true,"municipality":"Bello"}}
-               """
-                .formatted(UUID.randomUUID(), new TaxId(String.valueOf(NEXT.incrementAndGet())));
+               """.formatted(UUID.randomUUID(), new TaxId(String.valueOf(NEXT.incrementAndGet())));
     }
 
     private String contribution() {
         return """
                {"data":{"initiative":"%s","project":"INITIATIVE","contributor":"Fundación","source":"COOPERATION","form":"CASH","amount":9,
                 "currency":"COP","due":"2031-01-15","purpose":"Estudios","signed":true}}
-               """
-                .formatted(stage.initiative());
+               """.formatted(stage.initiative());
     }
 
     private String service() {
         return """
                {"data":{"initiative":"%s","name":"Curso","line":"TRAINING","charging":"CHARGED","price":5,"currency":"COP","description":"Uno"}}
-               """
-                .formatted(stage.initiative());
+               """.formatted(stage.initiative());
     }
 
     private static String movement() {
@@ -338,8 +333,7 @@ class HostileInputTest {
 
     /** Returns the row counts of all tables that these endpoints write to. */
     private String stored() {
-        return jdbc.sql(
-                        """
+        return jdbc.sql("""
                         SELECT concat_ws(' ', (SELECT count(*) FROM organisation), (SELECT count(*) FROM contribution),
                           (SELECT count(*) FROM contribution_movement), (SELECT count(*) FROM cluster_service),
                           (SELECT count(*) FROM service_delivery), (SELECT count(*) FROM service_override),
@@ -347,9 +341,7 @@ class HostileInputTest {
                           (SELECT count(*) FROM actor_contact), (SELECT count(*) FROM project_spending),
                           (SELECT count(*) FROM project_group), (SELECT count(*) FROM project_group WHERE closed_at IS NULL),
                           (SELECT count(*) FROM organisation WHERE merged_into IS NOT NULL))
-                        """)
-                .query(String.class)
-                .single();
+                        """).query(String.class).single();
     }
 
     private static String cut(String body) {

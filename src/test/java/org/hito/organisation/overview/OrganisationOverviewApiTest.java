@@ -53,16 +53,9 @@ class OrganisationOverviewApiTest {
         stage = fixture.registered();
         taxId = new TaxId(String.valueOf(NEXT.incrementAndGet())).toString();
         name = "Firma " + UUID.randomUUID();
-        actor = JsonPath.read(
-                send(
-                        201,
-                        stage,
-                        post("/api/actors"),
-                        """
+        actor = JsonPath.read(send(201, stage, post("/api/actors"), """
                         {"data":{"name":"%s","taxId":"%s","kind":"FIRM","chainLinks":["MACHINERY"],"constituted":true,"municipality":"Bello"}}
-                        """
-                                .formatted(name, taxId)),
-                "$.id");
+                        """.formatted(name, taxId)), "$.id");
     }
 
     @Test
@@ -168,13 +161,10 @@ class OrganisationOverviewApiTest {
     }
 
     private String contribution(String purpose) {
-        return id(
-                "/api/contributions",
-                """
+        return id("/api/contributions", """
                 {"data":{"initiative":"%s","project":"INITIATIVE","contributor":"%s","source":"PRIVATE","form":"CASH","amount":5,
                  "currency":"COP","due":"2031-01-15","purpose":"%s","signed":true}}
-                """
-                        .formatted(stage.initiative(), taxId, purpose));
+                """.formatted(stage.initiative(), taxId, purpose));
     }
 
     private String delivery(String day) {

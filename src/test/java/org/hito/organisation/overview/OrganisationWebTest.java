@@ -312,7 +312,6 @@ class OrganisationWebTest {
         return """
                {"data":{"name":"%s","taxId":"%s","kind":"FIRM","size":"MEDIUM","chainLinks":["FINAL_GOODS","DISTRIBUTION"],
                 "constituted":true,"municipality":"Medellín"}}
-               """
-                .formatted(name, taxId);
+               """.formatted(name, taxId);
     }
 }

@@ -264,16 +264,13 @@ class ListImportTest {
     void anEarlierDepartureOutlivesTheAnnulment() {
         UUID initiative = fixture.stage.initiative();
         context.getBean(Community.class).addParticipant(initiative, "Alfa " + list.mark, ActorKind.FIRM);
-        jdbc.sql(
-                        """
+        jdbc.sql("""
                         INSERT INTO enrolment (id, initiative, organisation, requested_by, requested_at, status, proposed,
                                                decided_by, decided_at)
                         SELECT gen_random_uuid(), initiative, organisation, requested_by, requested_at - interval '1 year',
                                'LEFT', false, requested_by, requested_at - interval '1 month'
                         FROM enrolment WHERE initiative = ?
-                        """)
-                .param(initiative)
-                .update();
+                        """).param(initiative).update();
         JsonNode read = list.upload(FIRMS, list.csv("Nombre\nAlfa #\n"));
         enrol(read, Map.of("chainLink", "MACHINERY", "constituted", true, "municipality", "Bello"));
 

@@ -261,11 +261,13 @@ class OrganisationImportTest {
 
         Sheet sheet = new SheetReader().open("a.xlsx", toMend).sheet(row -> 0, null, null);
         assertThat(sheet.header()).containsExactly("Razón social", "Tipo", "Constituida", "Qué corregir");
-        assertThat(sheet.lines()).singleElement().satisfies(it -> assertThat(it.cells())
-                .startsWith("Telares " + mark, "Gremio", "quizá")
-                .last()
-                .asString()
-                .contains("Tipo: Valor no admitido", "Academia e investigación", "Constituida: "));
+        assertThat(sheet.lines())
+                .singleElement()
+                .satisfies(it -> assertThat(it.cells())
+                        .startsWith("Telares " + mark, "Gremio", "quizá")
+                        .last()
+                        .asString()
+                        .contains("Tipo: Valor no admitido", "Academia e investigación", "Constituida: "));
         send(404, "professional", get("/api/actor-imports/" + id + "/to-mend.xlsx"), null);
         String again = bring("director", "to-mend.xlsx", toMend);
         assertThat(JsonPath.<List<String>>read(again, "$.unused")).isEmpty();
@@ -399,13 +401,10 @@ class OrganisationImportTest {
                                     .replace("\"", "\\\"")
                                     .replace('\'', '"') + "}");
         }
-        jdbc.sql(
-                        """
+        jdbc.sql("""
                         INSERT INTO organisation (id, name, name_key, chain_links, anchor, registered_at)
                         VALUES (gen_random_uuid(), :name, lower(:name), '{}', false, past_change())
-                        """)
-                .param("name", "Sin Clase " + mark)
-                .update();
+                        """).param("name", "Sin Clase " + mark).update();
         int before = count();
 
         for (String file : List.of("csv", "xlsx")) {
@@ -433,14 +432,10 @@ class OrganisationImportTest {
     @Test
     void aRowOfAnOrganisationThatWasMergedIntoAnotherIsAlreadyRegistered() {
         String name = "Absorbida " + UUID.randomUUID();
-        jdbc.sql(
-                        """
+        jdbc.sql("""
                 WITH kept AS (INSERT INTO organisation (id, name, name_key) VALUES (gen_random_uuid(), :name || ' 2', :key || ' 2') RETURNING id)
                 INSERT INTO organisation (id, name, name_key, kind, merged_into) SELECT gen_random_uuid(), :name, :key, 'FIRM', id FROM kept
-                """)
-                .param("name", name)
-                .param("key", NameNormaliser.of(name))
-                .update();
+                """).param("name", name).param("key", NameNormaliser.of(name)).update();
 
         String read = bring(
                 "director",

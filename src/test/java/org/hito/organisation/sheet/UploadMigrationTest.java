@@ -33,8 +33,7 @@ class UploadMigrationTest {
                 "V260__actor_import_left_out",
                 "V300__actor_import_columns",
                 "V1300__spreadsheet_uploads");
-        jdbc.execute(
-                """
+        jdbc.execute("""
                 INSERT INTO person VALUES (gen_random_uuid());
                 INSERT INTO actor_import_file (id, person, file_name, content, at) SELECT id, id, 'a.csv', 'x', now() FROM person;
                 INSERT INTO actor_import (id, person, file, file_name, sha256, at, status, unused, kind, columns)

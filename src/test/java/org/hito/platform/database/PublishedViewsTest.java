@@ -18,13 +18,10 @@ class PublishedViewsTest {
     @Test
     void applicationRoleHasReadOnlyAccessToViews() throws SQLException {
         try (Connection application = database.asApplication()) {
-            List<Boolean> readOnly = jdbc(application)
-                    .queryForList(
-                            """
+            List<Boolean> readOnly = jdbc(application).queryForList("""
                             SELECT has_table_privilege(oid, 'SELECT') AND NOT has_table_privilege(oid, 'INSERT, UPDATE, DELETE')
                             FROM pg_class WHERE relkind = 'v' AND relname LIKE '%\\_view'
-                            """,
-                            Boolean.class);
+                            """, Boolean.class);
 
             assertThat(readOnly).containsOnly(true);
         }
@@ -34,9 +31,7 @@ class PublishedViewsTest {
     void aViewShowsAPastDateEvenAfterItsTableGainedAColumn() throws SQLException {
         try (Connection owner = database.asOwner();
                 Connection application = database.asApplication()) {
-            jdbc(owner)
-                    .execute(
-                            """
+            jdbc(owner).execute("""
                             CREATE TABLE sample (id int PRIMARY KEY, name text);
                             SELECT keep_past('sample');
                             SELECT publish_view('sample', 'id, name');

@@ -32,12 +32,10 @@ class SpanishCollationTest {
                     "INSERT INTO person (id, username, display_name, enabled, created_at, version) VALUES ('%s', '%s', '%s', true, now(), 0)"
                             .formatted(person, person, name));
         }
-        change(
-                """
+        change("""
                 INSERT INTO initiative (id, reference, name, status, director, economic_activity, activity_name, territory, registered_at, version)
                 VALUES (gen_random_uuid(), 'I-1', 'ENERGÍA', 'REGISTERED', '%s', '', '', '', now(), 0)
-                """
-                        .formatted(person));
+                """.formatted(person));
     }
 
     @AfterAll

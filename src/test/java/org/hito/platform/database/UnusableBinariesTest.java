@@ -19,10 +19,7 @@ class UnusableBinariesTest {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
                     -1073741515 | false | ''                                                              | Visual C++
                     0           | true  | Cannot run program "initdb": error=2, No such file or directory | Alpine
                     127         | true  | unshare: failed to execute initdb: No such file or directory    | Alpine

@@ -150,8 +150,9 @@ class IdempotencyTest {
             FutureTask<String> second = new FutureTask<>(() -> Answer.of(mvc, 409, comment("Hola")));
             Thread duplicate = new Thread(second);
             duplicate.start();
-            await().atMost(Duration.ofMinutes(1)).until(() -> Arrays.stream(duplicate.getStackTrace())
-                    .anyMatch(it -> it.getClassName().equals(IdempotentRequests.class.getName())));
+            await().atMost(Duration.ofMinutes(1))
+                    .until(() -> Arrays.stream(duplicate.getStackTrace())
+                            .anyMatch(it -> it.getClassName().equals(IdempotentRequests.class.getName())));
             duplicate.interrupt();
             assertThat(second.get()).contains("urn:hito:problem:request-in-progress");
             blocker.rollback();
@@ -351,13 +352,10 @@ class IdempotencyTest {
     }
 
     private String stored() {
-        return jdbc.sql(
-                        """
+        return jdbc.sql("""
                         SELECT string_agg(concat(location, convert_from(body, 'UTF8'), convert_from(reduced_body, 'UTF8')), '')
                         FROM idempotency_key
-                        """)
-                .query(String.class)
-                .single();
+                        """).query(String.class).single();
     }
 
     private long keyStatements(RequestBuilder request) throws Exception {
@@ -403,13 +401,10 @@ class IdempotencyTest {
     }
 
     private void cutBlockedConnection() {
-        jdbc.sql(
-                        """
+        jdbc.sql("""
                         SELECT pg_terminate_backend(pid) FROM pg_locks JOIN pg_stat_activity USING (pid)
                         WHERE datname = current_database() AND relation = 'idempotency_key'::regclass AND NOT granted
-                        """)
-                .query(Boolean.class)
-                .single();
+                        """).query(Boolean.class).single();
     }
 
     private void awaitBlocked(int count) {

@@ -57,8 +57,7 @@ class ListsTest {
     private static final LocalDate FIRST_DAY = LocalDate.of(2026, 1, 1);
 
     /** Many equal and absent values, so that only the last key tells rows apart. */
-    private static final String ITEMS =
-            """
+    private static final String ITEMS = """
             SELECT md5(n::text)::uuid AS id, (ARRAY['Ñame', 'árbol', 'Zinc', 'nube', NULL])[n % 5 + 1] AS name,
               DATE '2026-01-01' + n % 7 AS day, nullif(n % 4, 0) * 1.5 AS amount,
               CASE WHEN n % 3 = 0 THEN 'USD' ELSE 'COP' END AS currency,
@@ -149,13 +148,12 @@ class ListsTest {
         List<Item> fromMemory = allPages(query, new MemorySource<>(all));
 
         assertThat(fromSql).isNotEmpty().doesNotHaveDuplicates().containsExactlyInAnyOrderElementsOf(fromMemory);
-        Function<Item, @Nullable Object> key =
-                switch (query.replaceFirst(".*sort=-?", "")) {
-                    case "name" -> Item::name;
-                    case "amount" -> Item::amount;
-                    case "status" -> Item::state;
-                    default -> Item::day;
-                };
+        Function<Item, @Nullable Object> key = switch (query.replaceFirst(".*sort=-?", "")) {
+            case "name" -> Item::name;
+            case "amount" -> Item::amount;
+            case "status" -> Item::state;
+            default -> Item::day;
+        };
         assertThat(fromSql.stream().map(key).toList())
                 .isEqualTo(fromMemory.stream().map(key).toList());
         assertThat(view(query, source(430)).totals())
@@ -279,14 +277,11 @@ class ListsTest {
     }
 
     private long todosRead() {
-        return jdbc.sql(
-                        """
+        return jdbc.sql("""
                         SELECT sum(pg_stat_get_xact_tuples_returned(oid)) FROM pg_class
                         WHERE oid = 'inbox_todo'::regclass
                           OR oid IN (SELECT indexrelid FROM pg_index WHERE indrelid = 'inbox_todo'::regclass)
-                        """)
-                .query(Long.class)
-                .single();
+                        """).query(Long.class).single();
     }
 
     @Test
@@ -326,8 +321,7 @@ class ListsTest {
 
     /** They are not overdue, so the counter in the page's header does not read them. */
     private List<String> todos(Stage stage, int count) {
-        return jdbc.sql(
-                        """
+        return jdbc.sql("""
                         INSERT INTO inbox_todo (id, initiative, title, details, assignee, due, done, created_by)
                         SELECT gen_random_uuid(), :initiative, 'Tarea ' || lpad(n::text, 2, '0'), '', :person, :due, false, :person
                         FROM generate_series(1, :count) n RETURNING id::text

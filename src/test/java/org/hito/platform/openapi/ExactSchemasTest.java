@@ -31,11 +31,18 @@ class ExactSchemasTest {
             @Nullable Owner owner,
             List<@Nullable String> cells,
             Map<String, @Nullable Integer> totals,
-            @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String warning,
+
+            @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable
+            String warning,
+
             @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> notes,
             @Secret String token) {}
 
-    record Input(String unchecked, @Schema(requiredMode = Schema.RequiredMode.REQUIRED) @Nullable String name) {}
+    record Input(
+            String unchecked,
+
+            @Schema(requiredMode = Schema.RequiredMode.REQUIRED) @Nullable
+            String name) {}
 
     @Test
     void aResponseFieldIsRequiredUnlessItCanBeOmitted() {
@@ -45,10 +52,7 @@ class ExactSchemasTest {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
             name/type                        | "string"
             warning/type                     | "string"
             size/enum                        | ["SMALL",null]

@@ -94,18 +94,12 @@ class HistoryTablesTest {
 
     @Test
     void everyNonExemptTableHasAHistoryTableWithTheSameColumns() throws SQLException {
-        assertThat(
-                        named(
-                                """
+        assertThat(named("""
                         SELECT table_name FROM information_schema.tables o
                         WHERE table_schema = 'public' AND table_name NOT LIKE 'act\\_%' AND table_name NOT IN (
                           SELECT table_name FROM information_schema.tables WHERE table_schema = 'hito_past')
-                        """))
-                .as("tables and views without a past")
-                .containsExactlyInAnyOrderElementsOf(NOT_KEPT);
-        assertThat(
-                        named(
-                                """
+                        """)).as("tables and views without a past").containsExactlyInAnyOrderElementsOf(NOT_KEPT);
+        assertThat(named("""
                         SELECT t.relname || '.' || now.attname FROM pg_attribute now JOIN pg_class t ON t.oid = now.attrelid
                           JOIN pg_class p ON p.relname = t.relname AND p.relnamespace = 'hito_past'::regnamespace
                         WHERE t.relnamespace = 'public'::regnamespace AND now.attnum > 0 AND NOT now.attisdropped

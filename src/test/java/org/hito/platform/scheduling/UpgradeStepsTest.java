@@ -180,9 +180,12 @@ class UpgradeStepsTest {
     }
 
     private Step step(int number, String... records) {
-        return new Step(number, Set.of(), () -> Stream.of(records)
-                .map(it -> new Work(new JobItem(it, null), () -> change(it)))
-                .toList());
+        return new Step(
+                number,
+                Set.of(),
+                () -> Stream.of(records)
+                        .map(it -> new Work(new JobItem(it, null), () -> change(it)))
+                        .toList());
     }
 
     private void change(String record) {

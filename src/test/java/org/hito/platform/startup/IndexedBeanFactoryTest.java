@@ -43,9 +43,11 @@ class IndexedBeanFactoryTest {
 
         assertThat(beanFactory).isInstanceOf(IndexedBeanFactory.class);
         // A lookup without eager initialisation bypasses the index, and all beans exist by now.
-        assertThat(types).hasSizeGreaterThan(1000).allSatisfy(it -> assertThat(beanFactory.getBeanNamesForType(it))
-                .as(it.getName())
-                .containsExactly(beanFactory.getBeanNamesForType(it, true, false)));
+        assertThat(types)
+                .hasSizeGreaterThan(1000)
+                .allSatisfy(it -> assertThat(beanFactory.getBeanNamesForType(it))
+                        .as(it.getName())
+                        .containsExactly(beanFactory.getBeanNamesForType(it, true, false)));
     }
 
     @Test

@@ -69,8 +69,7 @@ class UnknownSettingsTest {
                 "HITO_SERVICE_HOST", "192.0.2.1",
                 "HITO_PORT", "tcp://192.0.2.1:8080",
                 "HITO_PORT_8080_TCP_PROTO", "tcp"));
-        yaml(
-                """
+        yaml("""
                 spring.datasource.password: ${HITO_DB_PASSWORD}
                 hito:
                   backup:

@@ -43,10 +43,7 @@ class MessageFormatterTest {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
                     es | Consejo: sesión el 2 oct 2026, 09:00, Cali.
                     en | Consejo: session on 2 Oct 2026, 09:00, Cali.
                     """)

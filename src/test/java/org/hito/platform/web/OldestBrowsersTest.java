@@ -33,10 +33,12 @@ class OldestBrowsersTest {
                 .map(it -> "/assets/" + it.getFilename())
                 .toList();
 
-        assertThat(sheets).hasSizeGreaterThanOrEqualTo(6).allSatisfy(it -> assertThat(
-                        TOO_NEW.matcher(served(it)).results().map(MatchResult::group))
-                .as(it)
-                .isEmpty());
+        assertThat(sheets)
+                .hasSizeGreaterThanOrEqualTo(6)
+                .allSatisfy(
+                        it -> assertThat(TOO_NEW.matcher(served(it)).results().map(MatchResult::group))
+                                .as(it)
+                                .isEmpty());
         assertThat(served("/public/look/f2b705.css"))
                 .doesNotContainPattern(TOO_NEW)
                 .contains("var(--lightningcss-dark,");

@@ -143,14 +143,11 @@ class ProblemTest {
         mvc.perform(get("/api/people?q=typed-secret").with(as.person("refused-one")));
         mvc.perform(get("/api/nothing-there").with(as.person("refused-one")));
         mvc.perform(get("/api/people"));
-        assertThat(jdbc.sql(
-                                """
+        assertThat(jdbc.sql("""
                                 SELECT v.data FROM audit_entry e JOIN audit_value v USING (stream, seq)
                                 JOIN person p ON p.id = e.actor
                                 WHERE e.event = 'access.refused' AND p.username = 'refused-one'
-                                """)
-                        .query(String.class)
-                        .list())
+                                """).query(String.class).list())
                 .singleElement()
                 .asString()
                 .contains("/api/people", "not-allowed")

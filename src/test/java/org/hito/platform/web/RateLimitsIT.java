@@ -182,14 +182,10 @@ class RateLimitsIT {
     }
 
     private List<String> refusals(String username) {
-        return jdbc.sql(
-                        """
+        return jdbc.sql("""
                         SELECT v.data FROM audit_entry e JOIN audit_value v USING (stream, seq)
                         WHERE e.event = 'access.refused' AND e.actor = ? ORDER BY e.seq
-                        """)
-                .param(as.view(username).id())
-                .query(String.class)
-                .list();
+                        """).param(as.view(username).id()).query(String.class).list();
     }
 
     private static void assertLimited(HttpResponse<String> response, long longestWait, String message) {

@@ -127,8 +127,7 @@ class TemplateBeanCallsTest {
 
     @Test
     void findsBeansButNotAddressesStylesOrComments() {
-        String template =
-                """
+        String template = """
                 <style>@page { @bottom-left { content: "" } }</style> <!--/* @old.call() */-->
                 <a th:href="@{/people}" title="ana@example.org" th:text="${@dateFormatter.day(@backups.status().at)}"
                    th:with="alias=${@buttons}">[[${!@passkeys?.has(me)}]]</a>

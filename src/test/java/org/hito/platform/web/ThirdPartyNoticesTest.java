@@ -61,8 +61,10 @@ class ThirdPartyNoticesTest {
     void browserLibrariesJavaLibrariesAndFontsAreListed() throws IOException {
         JsonNode dependencies =
                 JsonMapper.shared().readTree(FRONTEND.resolve("package.json")).path("dependencies");
-        assertThat(dependencies.properties()).isNotEmpty().allSatisfy(it -> assertThat(notices)
-                .contains("=\n" + it.getKey() + " " + it.getValue().asString() + "\n"));
+        assertThat(dependencies.properties())
+                .isNotEmpty()
+                .allSatisfy(it -> assertThat(notices)
+                        .contains("=\n" + it.getKey() + " " + it.getValue().asString() + "\n"));
         assertThat(notices).contains("=\norg.camunda.bpm:camunda-engine ").doesNotContain("=\norg.junit");
         try (Stream<Path> files = Files.list(Path.of("src/main/resources/pdf"))) {
             assertThat(files.map(it -> it.getFileName().toString()).filter(it -> it.endsWith(".ttf")))

@@ -217,16 +217,12 @@ class MoneyPermissionsTest {
     }
 
     private List<String> refusals() {
-        return jdbc.sql(
-                        """
+        return jdbc.sql("""
                         SELECT e.event || ' ' || coalesce(d.data ->> 'refusal', d.data ->> 'detail')
                         FROM audit_entry e JOIN audit_value v USING (stream, seq)
                         CROSS JOIN LATERAL (SELECT audit_readable(v.data)::jsonb AS data) d
                         WHERE e.actor = ? AND e.event LIKE '%refused'
-                        """)
-                .param(stage.director())
-                .query(String.class)
-                .list();
+                        """).param(stage.director()).query(String.class).list();
     }
 
     private List<String> offered(String contribution) {
@@ -360,8 +356,7 @@ class MoneyPermissionsTest {
         return """
                {"data":{"initiative":"%s","project":"%s","contributor":"Fundación Semilla","source":"PRIVATE","form":"%s","amount":100,
                 "currency":"COP","due":"2031-01-15","purpose":"Estudios"}}
-               """
-                .formatted(stage.initiative(), project, form);
+               """.formatted(stage.initiative(), project, form);
     }
 
     private static String movement(String amount) {

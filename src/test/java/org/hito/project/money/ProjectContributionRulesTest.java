@@ -209,8 +209,7 @@ class ProjectContributionRulesTest {
         return """
                {"data":{"initiative":"%s","project":"%s","contributor":"%s","source":"PRIVATE","form":"CASH","amount":100,
                 "currency":"COP","due":"2031-01-15","purpose":"Estudios","signed":true}}
-               """
-                .formatted(stage.initiative(), project, contributor);
+               """.formatted(stage.initiative(), project, contributor);
     }
 
     private static String movement(String amount, String payee) {

@@ -21,10 +21,11 @@ class ProjectAggregateReaderTest {
     void readsWhatTheRepositoryHasStored() {
         List<Project> stored = repository.findAll();
 
-        assertThat(stored).hasSizeGreaterThanOrEqualTo(12).allSatisfy(it -> assertThat(
-                        projectAggregateReader.all(List.of(it.id())))
-                .singleElement()
-                .usingRecursiveComparison()
-                .isEqualTo(it));
+        assertThat(stored)
+                .hasSizeGreaterThanOrEqualTo(12)
+                .allSatisfy(it -> assertThat(projectAggregateReader.all(List.of(it.id())))
+                        .singleElement()
+                        .usingRecursiveComparison()
+                        .isEqualTo(it));
     }
 }

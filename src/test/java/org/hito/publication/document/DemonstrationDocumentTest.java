@@ -80,22 +80,29 @@ class DemonstrationDocumentTest {
 
         assertThat(named).isNotEmpty();
         assertThat(unnamed).isNotEmpty();
-        assertThat(files).hasSize(2).allSatisfy(it -> assertThat(it)
-                .containsSubsequence(
-                        "Resumen", "Contenido", "El cluster", "La estrategia", "Participantes y gobernanza", "El plan")
-                .contains(
-                        "Plan de acción de " + year.year().number(),
-                        "billones de pesos",
-                        "Aportes acumulados desde",
-                        "Resultados",
-                        "Caso de demostración")
-                .contains(named)
-                .doesNotContain(unnamed)
-                .doesNotContain(year.actions().stream()
-                        .map(YearAction::owner)
-                        .filter(owner -> !named.contains(owner))
-                        .toList())
-                .doesNotContain("Aún sin aprobación", "localhost"));
+        assertThat(files)
+                .hasSize(2)
+                .allSatisfy(it -> assertThat(it)
+                        .containsSubsequence(
+                                "Resumen",
+                                "Contenido",
+                                "El cluster",
+                                "La estrategia",
+                                "Participantes y gobernanza",
+                                "El plan")
+                        .contains(
+                                "Plan de acción de " + year.year().number(),
+                                "billones de pesos",
+                                "Aportes acumulados desde",
+                                "Resultados",
+                                "Caso de demostración")
+                        .contains(named)
+                        .doesNotContain(unnamed)
+                        .doesNotContain(year.actions().stream()
+                                .map(YearAction::owner)
+                                .filter(owner -> !named.contains(owner))
+                                .toList())
+                        .doesNotContain("Aún sin aprobación", "localhost"));
     }
 
     /** With {@code -Ddocs.write=true} it takes the README's pictures of these pages again. */

@@ -62,10 +62,7 @@ class DocumentOutlineTest {
     private PublicPage published;
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
                     5400000000000 | COP | 5,4 billones de pesos    | 5.4 trillion pesos
                     1254900000    | COP | 1.254 millones de pesos  | 1.25 billion pesos
                     85390000      | USD | 85,3 millones de dólares | 85.3 million dollars

@@ -53,9 +53,11 @@ class DocumentReadersTest {
         DocumentReader chair = reader(stage, fixture.chair(stage));
 
         fixture.workOn(stage, "formulate-hypothesis", it -> it.put("hypothesis", HYPOTHESIS));
-        assertThat(director.formats("")).hasSize(3).allSatisfy(it -> assertThat(it)
-                .contains(HYPOTHESIS, UNAPPROVED)
-                .doesNotContain("La estrategia", "aprobado por el consejo"));
+        assertThat(director.formats(""))
+                .hasSize(3)
+                .allSatisfy(it -> assertThat(it)
+                        .contains(HYPOTHESIS, UNAPPROVED)
+                        .doesNotContain("La estrategia", "aprobado por el consejo"));
         assertThat(chair.formats("")).hasSize(3).noneMatch(it -> it.contains(HYPOTHESIS));
 
         fixture.completeAllSteps(stage);
@@ -66,12 +68,15 @@ class DocumentReadersTest {
         String approved = "Capítulo aprobado por el consejo promotor el "
                 + DateTimeFormatter.ofPattern("d 'de' MMMM 'de' y", Locale.forLanguageTag("es"))
                         .format(TestClock.today());
-        assertThat(director.formats("")).hasSize(3).allSatisfy(it -> assertThat(it)
-                .containsSubsequence(approved, HYPOTHESIS, "Antecedentes " + UNAPPROVED, BACKGROUND));
+        assertThat(director.formats(""))
+                .hasSize(3)
+                .allSatisfy(it -> assertThat(it)
+                        .containsSubsequence(approved, HYPOTHESIS, "Antecedentes " + UNAPPROVED, BACKGROUND));
         for (List<String> copy : List.of(chair.formats(""), director.formats("?approvedOnly=true"))) {
-            assertThat(copy).hasSize(3).allSatisfy(it -> assertThat(it)
-                    .contains(approved, HYPOTHESIS)
-                    .doesNotContain(BACKGROUND, UNAPPROVED));
+            assertThat(copy)
+                    .hasSize(3)
+                    .allSatisfy(
+                            it -> assertThat(it).contains(approved, HYPOTHESIS).doesNotContain(BACKGROUND, UNAPPROVED));
         }
         assertThat(director.page("")).contains("?approvedOnly=true");
         assertThat(chair.page("")).doesNotContain("?approvedOnly=true");

@@ -58,12 +58,21 @@ class LongAnswersTest {
         }
 
         List<String> formats = new DocumentReader(mvc, as, stage.director(), stage.initiative()).formats("");
-        assertThat(formats).hasSize(3).allSatisfy(text -> assertThat(List.of(
-                        "opportunity", "hypothesis", "whyHere", "asIs", "shouldBe", "vision", "meaning", "narrative"))
-                .allSatisfy(key -> assertThat(text.split("Frase" + key, -1))
-                        .as(key)
-                        .hasSizeGreaterThanOrEqualTo(prose(key).split("Frase" + key, -1).length))
-                .allSatisfy(key -> assertThat(text).contains(ending(key))));
+        assertThat(formats)
+                .hasSize(3)
+                .allSatisfy(text -> assertThat(List.of(
+                                "opportunity",
+                                "hypothesis",
+                                "whyHere",
+                                "asIs",
+                                "shouldBe",
+                                "vision",
+                                "meaning",
+                                "narrative"))
+                        .allSatisfy(key -> assertThat(text.split("Frase" + key, -1))
+                                .as(key)
+                                .hasSizeGreaterThanOrEqualTo(prose(key).split("Frase" + key, -1).length))
+                        .allSatisfy(key -> assertThat(text).contains(ending(key))));
     }
 
     @Test

@@ -36,13 +36,15 @@ class MovedInDocumentTest {
         DocumentReader reader = new DocumentReader(
                 mvc, as, director, UUID.fromString(imported.path("initiative").asString()));
 
-        assertThat(reader.formats("")).hasSize(3).allSatisfy(it -> assertThat(it)
-                .containsSubsequence(
-                        "La oportunidad",
-                        "Quiénes participan",
-                        "Plan de acción de " + TestClock.today().getYear(),
-                        "Cronograma")
-                .doesNotContain("La estrategia", "aprobado por el consejo"));
+        assertThat(reader.formats(""))
+                .hasSize(3)
+                .allSatisfy(it -> assertThat(it)
+                        .containsSubsequence(
+                                "La oportunidad",
+                                "Quiénes participan",
+                                "Plan de acción de " + TestClock.today().getYear(),
+                                "Cronograma")
+                        .doesNotContain("La estrategia", "aprobado por el consejo"));
         PdfUa.assertConforms(reader.file(200, "pdf"));
     }
 }

@@ -94,8 +94,9 @@ class RevisedDocumentTest {
                     .containsExactly(vision));
         }
         DocumentReader chair = new DocumentReader(mvc, as, fixture.chair(client.stage()), initiative);
-        assertThat(chair.formats("")).hasSize(3).allSatisfy(it -> assertThat(visions(it))
-                .containsExactly(THIRD));
+        assertThat(chair.formats(""))
+                .hasSize(3)
+                .allSatisfy(it -> assertThat(visions(it)).containsExactly(THIRD));
         assertThat(new DocumentReader(mvc, as, auditor, initiative).formats("?at=" + returned))
                 .hasSize(3)
                 .allSatisfy(it -> assertThat(visions(it)).containsExactly(SECOND));

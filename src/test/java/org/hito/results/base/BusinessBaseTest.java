@@ -267,14 +267,11 @@ class BusinessBaseTest {
     }
 
     private String indicator() {
-        return submit(
-                        201,
-                        "/initiatives/" + stage.initiative() + "/indicators",
-                        """
+        return submit(201, "/initiatives/" + stage.initiative() + "/indicators", """
                 'subject':'CLUSTER','name':'Cobertura','unit':'%%','direction':'UP','area':'SALES','level':'FINAL','source':'RUES',
                 'responsible':'%s','frequency':'YEARLY','known':'NO','targets':[{'value':50,'by':'2199-01-01'}]
-                """
-                                .formatted(read("/forms/define-indicator?about=" + stage.initiative())
+                """.formatted(
+                                read("/forms/define-indicator?about=" + stage.initiative())
                                         .at("/data/responsible")
                                         .asString()))
                 .path("id")

@@ -119,8 +119,7 @@ class ExtractInterpreterTest {
     @ParameterizedTest
     @CsvSource({"2026-03-31, 1", "2026-04-01, 2"})
     void renewalIsDueByTheEndOfMarch(LocalDate day, int lapsed) {
-        String csv = HEADINGS
-                + """
+        String csv = HEADINGS + """
                 900111222;ACTIVA;3511;;2025
                 900111333;ACTIVA;3511;;2024
                 900111444;ACTIVA;3511;;2.026
@@ -165,7 +164,8 @@ class ExtractInterpreterTest {
 
         assertThatThrownBy(() -> TestExtracts.read(
                         new ByteArrayResource(workbook.file().getBytes()), Map.of(), ExtractInterpreter::questions))
-                .isInstanceOfSatisfying(ProblemException.class, it -> assertThat(it.messageKey())
-                        .isEqualTo("problem.sheet-several-tables"));
+                .isInstanceOfSatisfying(
+                        ProblemException.class,
+                        it -> assertThat(it.messageKey()).isEqualTo("problem.sheet-several-tables"));
     }
 }

@@ -497,13 +497,11 @@ class MeasurementFileTest {
                 201,
                 post("/api/initiatives/" + stage.initiative() + "/indicators")
                         .contentType("application/json")
-                        .content(
-                                """
+                        .content("""
                                 {"data":{"subject":"CLUSTER","name":"%s","unit":"%s","direction":"UP","area":"SALES",
                                 "level":"FINAL","source":"Encuesta","responsible":"%s","frequency":"YEARLY","known":"NO",
                                 "targets":[{"value":9000,"by":"2199-01-01"}]}}
-                                """
-                                        .formatted(name, unit, JsonPath.<String>read(forms, "$.data.responsible")))
+                                """.formatted(name, unit, JsonPath.<String>read(forms, "$.data.responsible")))
                         .with(as.person(stage.director())));
         return JsonPath.read(made, "$.id");
     }

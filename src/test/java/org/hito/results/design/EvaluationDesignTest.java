@@ -23,8 +23,7 @@ import org.springframework.test.web.servlet.MockMvc;
 @HitoTest
 class EvaluationDesignTest {
 
-    private static final String DESIGN =
-            """
+    private static final String DESIGN = """
             {"data":{"initiativeWhat":"%s","initiativeCriteria":"Que dure","initiativeBaseline":"Doce talleres","initiativeLevel":"%s",
               "clusterWhat":"El empleo","clusterCriteria":"Que dure","clusterBaseline":"Doce talleres","clusterLevel":"FINAL"}}
             """;

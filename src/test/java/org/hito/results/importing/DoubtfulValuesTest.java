@@ -28,10 +28,7 @@ class DoubtfulValuesTest {
     private static final MessageSource TEXTS = MessageBundles.of("i18n/results");
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
             empresas        | Valor                | 80%        |                 | unit.C:AS_WRITTEN  | 80
             empresas        | Valor                | $ 80       |                 | unit.C:LEAVE_OUT   |
             kg              | Valor                | 80         | toneladas       | unit.C:LEAVE_OUT   |
@@ -59,10 +56,7 @@ class DoubtfulValuesTest {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
             porcentaje               | Valor                      | 80%          |                 | 80
             USD                      | Valor                      | $ 80         | dólares         | 80
             USD                      | Valor (USD)                | 4,8 millones |                 | 4800000
@@ -85,10 +79,7 @@ class DoubtfulValuesTest {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
             Fecha | 05/03/2026                       | false
             Fecha | 5/03/2026                        | false
             Fecha | 01/03/2026 01/04/2026 01/05/2026 | false
@@ -106,10 +97,7 @@ class DoubtfulValuesTest {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
             7,5           | splitNumbers
             1,250.5,Censo | splitNumbers
             "7,5",Censo   |
@@ -138,11 +126,7 @@ class DoubtfulValuesTest {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            quoteCharacter = '"',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
             Indicador;Fecha;Valor (Mill US$) / Ventas;2025;4,8                | scale.C:MILLIONS  | 4800000
             Indicador;Fecha;Valor (mill.) / Ventas;2025;4,8                   | scale.C:MILLIONS  | 4800000
             Indicador;Fecha;Valor (M) / Ventas;2025;4,8                       | scale.C:MILLIONS  | 4800000

@@ -49,10 +49,7 @@ class ParsedMeasurementSheetTest {
                     TestIndicators.of("Ventas", "millones de pesos")));
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
             three-decimals.csv | Aho 2026-09-30 6.16, Aho 2026-10-31 7.25, Aho 2026-11-30 0.13
             value-column-guessed-baseline.csv | Exp 2026-11-30 410, Emp 2026-11-30 31
             year-and-month-in-two-columns.csv | Exp 2025-01-31 100, Exp 2025-02-28 110, Exp 2025-03-31 120
@@ -79,10 +76,7 @@ class ParsedMeasurementSheetTest {
 
     /** A tilde separates the rows. */
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
             Ventas;2025;1,5 | Ven 2025-12-31 1.5
             Ventas;2024;2024 ~ Ventas;2025;2025 | Ven 2024-12-31 2024, Ven 2025-12-31 2025
             Ventas;2024;7;Censo ~ Total de empresas;2025;8 | Ven 2024-12-31 7, Tot 2025-12-31 8
@@ -232,8 +226,9 @@ class ParsedMeasurementSheetTest {
     @Test
     void rejectsAnUnclosedQuote() {
         assertThatThrownBy(() -> file("unclosed-quote-measurements.csv"))
-                .isInstanceOfSatisfying(ProblemException.class, it -> assertThat(it.messageKey())
-                        .contains("quote"));
+                .isInstanceOfSatisfying(
+                        ProblemException.class,
+                        it -> assertThat(it.messageKey()).contains("quote"));
     }
 
     @Test

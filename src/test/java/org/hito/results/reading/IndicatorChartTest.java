@@ -66,8 +66,9 @@ class IndicatorChartTest {
         IndicatorChart chart = IndicatorChart.of(read);
 
         assertThat(chart).isNotNull();
-        assertThat(chart.measured()).hasSize(2).allSatisfy(line -> assertThat(line.split(" "))
-                .hasSize(2));
+        assertThat(chart.measured())
+                .hasSize(2)
+                .allSatisfy(line -> assertThat(line.split(" ")).hasSize(2));
         assertThat(chart.breaks())
                 .singleElement()
                 .satisfies(at -> assertThat(chart.measured().get(1)).startsWith(at + ","));

@@ -14,10 +14,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class CellFormatTest {
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
             General                 | 1.0049999999999999 | 1.005
             General                 | 123456789012345.67 | 123456789012345.67
             0.0%;[Red]\\(0.0%\\)    | -0.125             | -12.5%

@@ -70,10 +70,7 @@ class SheetReaderTest {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
             excel-97.xls                       | 5 | Jardín;Támesis;Urrao
             html-saved-as.xls                  | 5 | Jardín;Támesis;Urrao
             libreoffice.ods                    | 5 | Jardín;Támesis;Urrao

@@ -76,8 +76,9 @@ class SheetStreamerTest {
 
     private void rejects(byte[] file, String key) {
         assertThatThrownBy(() -> read(file))
-                .isInstanceOfSatisfying(ProblemException.class, it -> assertThat(it.messageKey())
-                        .isEqualTo(key));
+                .isInstanceOfSatisfying(
+                        ProblemException.class,
+                        it -> assertThat(it.messageKey()).isEqualTo(key));
     }
 
     private static byte[] workbookWithAHiddenCopy() throws IOException {

@@ -47,8 +47,7 @@ class StruckOutRowsTest {
 
     @Test
     void ods() throws IOException {
-        String content =
-                """
+        String content = """
                 <?xml version="1.0"?>
                 <document-content><style name="ce1"><text-properties text-line-through-style="solid"/></style>
                 <table name="Pagos"><table-row><table-cell><p>Taller</p></table-cell></table-row>

@@ -34,25 +34,16 @@ final class MarkupWriter {
     }
 
     static byte[] ods(List<List<WrittenCell>> rows) throws IOException {
-        return zip(
-                "mimetype",
-                ODS,
-                "META-INF/manifest.xml",
-                """
+        return zip("mimetype", ODS, "META-INF/manifest.xml", """
                 <manifest:manifest xmlns:manifest="urn:oasis:names:tc:opendocument:xmlns:manifest:1.0">
                 <manifest:file-entry manifest:full-path="/" manifest:media-type="%s"/>
                 <manifest:file-entry manifest:full-path="content.xml" manifest:media-type="text/xml"/>
-                </manifest:manifest>"""
-                        .formatted(ODS),
-                "content.xml",
-                """
+                </manifest:manifest>""".formatted(ODS), "content.xml", """
                 <?xml version="1.0" encoding="UTF-8"?>
                 <office:document-content xmlns:office="%1$s:office:1.0" xmlns:table="%1$s:table:1.0" xmlns:text="%1$s:text:1.0">
                 <office:body><office:spreadsheet><table:table table:name="Datos">%2$s</table:table></office:spreadsheet></office:body>
-                </office:document-content>"""
-                        .formatted(
-                                "urn:oasis:names:tc:opendocument:xmlns",
-                                table(rows, "table:table-row", MarkupWriter::odsCell)));
+                </office:document-content>""".formatted(
+                "urn:oasis:names:tc:opendocument:xmlns", table(rows, "table:table-row", MarkupWriter::odsCell)));
     }
 
     static byte[] xlsx(List<List<WrittenCell>> rows, TableFormat format) throws IOException {
@@ -68,31 +59,26 @@ final class MarkupWriter {
                 <Override PartName="/xl/workbook.xml" ContentType="%2$s.sheet.main+xml"/>
                 <Override PartName="/xl/styles.xml" ContentType="%2$s.styles+xml"/>
                 <Override PartName="/xl/worksheets/sheet1.xml" ContentType="%2$s.worksheet+xml"/>
-                </Types>"""
-                        .formatted(OOXML, "application/vnd.openxmlformats-officedocument.spreadsheetml"),
+                </Types>""".formatted(OOXML, "application/vnd.openxmlformats-officedocument.spreadsheetml"),
                 "_rels/.rels",
                 """
                 <Relationships xmlns="%spackage/2006/relationships">
                 <Relationship Id="rId1" Type="%s/officeDocument" Target="xl/workbook.xml"/>
-                </Relationships>"""
-                        .formatted(OOXML, relations),
+                </Relationships>""".formatted(OOXML, relations),
                 "xl/_rels/workbook.xml.rels",
                 """
                 <Relationships xmlns="%1$spackage/2006/relationships">
                 <Relationship Id="rId1" Type="%2$s/worksheet" Target="worksheets/sheet1.xml"/>
                 <Relationship Id="rId2" Type="%2$s/styles" Target="styles.xml"/>
-                </Relationships>"""
-                        .formatted(OOXML, relations),
+                </Relationships>""".formatted(OOXML, relations),
                 "xl/workbook.xml",
                 """
                 <workbook xmlns="%s" xmlns:r="%s"><workbookPr date1904="%d"/>
-                <sheets><sheet name="Datos" sheetId="1" r:id="rId1"/></sheets></workbook>"""
-                        .formatted(main, relations, format == TableFormat.XLSX_1904 ? 1 : 0),
+                <sheets><sheet name="Datos" sheetId="1" r:id="rId1"/></sheets></workbook>""".formatted(main, relations, format == TableFormat.XLSX_1904 ? 1 : 0),
                 "xl/styles.xml",
                 """
                 <styleSheet xmlns="%s">
-                <cellXfs count="3"><xf numFmtId="0"/><xf numFmtId="10"/><xf numFmtId="14"/></cellXfs></styleSheet>"""
-                        .formatted(main),
+                <cellXfs count="3"><xf numFmtId="0"/><xf numFmtId="10"/><xf numFmtId="14"/></cellXfs></styleSheet>""".formatted(main),
                 "xl/worksheets/sheet1.xml",
                 "<worksheet xmlns='%s'>%s</worksheet>".formatted(main, sheet(rows, format)));
     }
@@ -147,8 +133,7 @@ final class MarkupWriter {
         }
         return """
                 <table:table-cell %s table:number-columns-spanned="%d" table:number-rows-spanned="%d">
-                <text:p>%s</text:p></table:table-cell>"""
-                .formatted(value, cell.columns(), cell.rows(), cell.shown());
+                <text:p>%s</text:p></table:table-cell>""".formatted(value, cell.columns(), cell.rows(), cell.shown());
     }
 
     private static String table(List<List<WrittenCell>> rows, String rowTag, Function<WrittenCell, String> markup) {

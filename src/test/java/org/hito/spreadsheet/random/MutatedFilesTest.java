@@ -71,8 +71,9 @@ class MutatedFilesTest {
     @ValueSource(strings = {"all-cell-types.csv", "all-cell-types.xlsx"})
     void mutatedStreamedFileIsReadOrRejected(String name) throws IOException {
         byte[] valid = sample(name);
-        Mutator.check(it -> it.file(valid), it -> new SheetStreamer(reader)
-                .read(name, new ByteArrayResource(it), new AllCells()));
+        Mutator.check(
+                it -> it.file(valid),
+                it -> new SheetStreamer(reader).read(name, new ByteArrayResource(it), new AllCells()));
     }
 
     @ParameterizedTest

@@ -60,12 +60,11 @@ final class RandomTable {
         Collections.rotate(series, dice.between(0, 2));
         series.subList(layout == Layout.UNNAMED_SERIES ? 1 : dice.between(1, 3), series.size())
                 .clear();
-        List<List<WrittenCell>> columns =
-                switch (layout) {
-                    case LONG, UNNAMED_SERIES -> oneValuePerRow(layout == Layout.LONG);
-                    case INDICATORS_ACROSS -> indicatorsAcross();
-                    case PERIODS_ACROSS -> periodsAcross();
-                };
+        List<List<WrittenCell>> columns = switch (layout) {
+            case LONG, UNNAMED_SERIES -> oneValuePerRow(layout == Layout.LONG);
+            case INDICATORS_ACROSS -> indicatorsAcross();
+            case PERIODS_ACROSS -> periodsAcross();
+        };
         addNotes("Cámara de Comercio, informe de gestión", "Serie 2005 - 2024", "");
         for (int i = 0; i < columns.get(0).size(); i++) {
             int row = i;
@@ -134,8 +133,8 @@ final class RandomTable {
 
     private List<List<WrittenCell>> indicatorsAcross() {
         List<List<WrittenCell>> columns = periodColumns(periods.ends());
-        series.forEach(
-                it -> columns.add(column(it.name(), periods.ends().stream().map(day -> measure(it, day)))));
+        series.forEach(it ->
+                columns.add(column(it.name(), periods.ends().stream().map(day -> measure(it, day)))));
         distractors(periods.ends().size()).forEach(it -> columns.add(dice.between(0, columns.size()), it));
         return columns;
     }
@@ -173,12 +172,11 @@ final class RandomTable {
                     word("Fecha", "Date"), word("Periodo", "Period"), word("Fecha de corte", "Reference date"));
             return new ArrayList<>(List.of(column(heading, days.stream().map(periods::whole))));
         }
-        String part =
-                switch (periods.months()) {
-                    case 1 -> word("Mes", "Month");
-                    case 3 -> word("Trimestre", "Quarter");
-                    default -> word("Semestre", "Semester");
-                };
+        String part = switch (periods.months()) {
+            case 1 -> word("Mes", "Month");
+            case 3 -> word("Trimestre", "Quarter");
+            default -> word("Semestre", "Semester");
+        };
         return new ArrayList<>(List.of(
                 column(
                         word("Año", "Year"),

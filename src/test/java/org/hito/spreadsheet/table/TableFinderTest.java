@@ -26,10 +26,7 @@ class TableFinderTest {
             row -> (int) row.stream().distinct().filter(WORDS::contains).count();
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
             Indicador;2024;;2025pr;~;I;II;I;II~A;1;2;3;4         | Indicador;2024 I;2024 II;2025pr I;2025pr II
             Cuentas~;2024;;2025~Indicador;Nov;Dic;Ene~A;1;2;3    | Indicador;2024 Nov;2024 Dic;2025 Ene
             Indicador;2024;2025;~;4;1;2~A;1;2;3                  | Indicador;2024 4;2025 1;2025 2
@@ -56,10 +53,7 @@ class TableFinderTest {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
             ~Fuente: DANE~pr preliminar~Sujeto a cambios | FOOTNOTE FOOTNOTE FOOTNOTE
             Total: 1~* Cifras provisionales              | TOTAL FOOTNOTE
             Fuente:;DANE                                 | FOOTNOTE

@@ -17,11 +17,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class DateColumnTest {
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            quoteCharacter = '"',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
             2023p | 2023-12-31
             2024pr | 2024-12-31
             2022 (p) | 2022-12-31
@@ -55,11 +51,7 @@ class DateColumnTest {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            quoteCharacter = '"',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
             Fecha | 10/01/2026;11/30/2026 | false | 2026-10-01;2026-11-30
             Fecha | 10/01/2026;30/11/2026 | false | 2026-01-10;2026-11-30
             Fecha | 10/01/2026;2026-11-30 | true | 2026-01-10;2026-11-30
@@ -81,11 +73,7 @@ class DateColumnTest {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            quoteCharacter = '"',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
             Año;Mes | 2025;Enero | 2025-01-31
             Mes;Año | 2;2,025 | 2025-02-28
             Año;Trimestre | 2025p;2 | 2025-06-30
@@ -101,11 +89,7 @@ class DateColumnTest {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            quoteCharacter = '"',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
             2024pr;III | 2024-09-30
             Serie;2024;2024 | 2024-12-31
             Semestre;2024;I | 2024-06-30

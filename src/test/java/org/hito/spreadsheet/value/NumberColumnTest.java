@@ -17,11 +17,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class NumberColumnTest {
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            quoteCharacter = '"',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
             6.164;7.25;0.125 | SETTLED | 6.16;7.25;0.13
             6.164;0.125 | SETTLED | 6.16;0.13
             6.164;7,25 | SETTLED | 6164;7.25
@@ -43,11 +39,7 @@ class NumberColumnTest {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            quoteCharacter = '"',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
             (1.250) | USD | -1250
             $ (1.250,5) | USD | -1250.5
             (3,5 %) | % | -3.5

@@ -15,10 +15,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class StatedUnitsTest {
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
             Cifras en dólares, a una TRM de 4.000 pesos | USD
             Cuenta 123456 USD al 31/03/2026             | USD
             Aportes USD 2026                            | USD

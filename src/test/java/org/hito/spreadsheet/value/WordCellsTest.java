@@ -9,11 +9,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class WordCellsTest {
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            quoteCharacter = '"',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
             S | true |
             SÍ. | true |
             ✓ | true |
@@ -26,11 +22,7 @@ class WordCellsTest {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            quoteCharacter = '"',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
             Roa, Ana <a@example.org>; | a@example.org
             mailto:a@example.org?subject=Hola | a@example.org
             a@example.org ::: b@example.org | a@example.org b@example.org

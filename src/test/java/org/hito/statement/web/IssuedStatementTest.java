@@ -118,8 +118,9 @@ class IssuedStatementTest {
         assertThat(JSON.readTree(file(next, "json")).path("differences")).hasSize(5);
         PdfUa.assertConforms(file(next, "pdf"));
         assertThat(DownloadedText.of(file(next, "pdf"))).contains("Olvidado");
-        assertThat(lastSheet(next, 0)).hasSizeGreaterThan(3).anyMatch(it -> it.toString()
-                .contains("Olvidado"));
+        assertThat(lastSheet(next, 0))
+                .hasSizeGreaterThan(3)
+                .anyMatch(it -> it.toString().contains("Olvidado"));
         assertThat(differences()).isEmpty();
         assertThat(notices()).isEmpty();
 

@@ -16,8 +16,7 @@ import org.springframework.beans.factory.annotation.Autowired;
 @HitoTest
 class CamundaDecisionsTest {
 
-    private static final String TABLE =
-            """
+    private static final String TABLE = """
             <definitions xmlns="https://www.omg.org/spec/DMN/20191111/MODEL/" id="sizes" name="Sizes" namespace="https://hito.org/dmn">
               <decision id="size-of-firm" name="Size of a firm" camunda:historyTimeToLive="P1D" xmlns:camunda="http://camunda.org/schema/1.0/dmn">
                 <decisionTable id="table" hitPolicy="FIRST">

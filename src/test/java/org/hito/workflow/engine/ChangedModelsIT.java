@@ -118,8 +118,7 @@ class ChangedModelsIT extends ReleaseTestBase {
 
     @Test
     void aDurationCountsFromWhenItsTimerWasSet() {
-        String timer =
-                """
+        String timer = """
                 <bpmn:boundaryEvent id="Timeout" attachedToRef="UserTask_FormulateHypothesis">
                   <bpmn:timerEventDefinition><bpmn:timeDuration>P2D</bpmn:timeDuration></bpmn:timerEventDefinition>
                 </bpmn:boundaryEvent>

@@ -130,9 +130,11 @@ class ModelContractTest {
                 .allSatisfy(element -> assertThat(element.getLocalName())
                         .as(model.where(element))
                         .matches(name -> ID_TYPES.containsKey(name) || OTHER_ELEMENTS.contains(name)));
-        assertThat(model.elements("*")).isNotEmpty().allSatisfy(element -> assertThat(camundaAttributes(element))
-                .as(model.where(element))
-                .isSubsetOf(CAMUNDA_ATTRIBUTES));
+        assertThat(model.elements("*"))
+                .isNotEmpty()
+                .allSatisfy(element -> assertThat(camundaAttributes(element))
+                        .as(model.where(element))
+                        .isSubsetOf(CAMUNDA_ATTRIBUTES));
     }
 
     @Test
@@ -325,17 +327,19 @@ class ModelContractTest {
         assertThat(model.elements("inputExpression"))
                 .isNotEmpty()
                 .allMatch(input -> input.getAttribute("expressionLanguage").equals("feel"));
-        assertThat(model.elements("rule")).isNotEmpty().allSatisfy(rule -> assertThat(text(rule, "description"))
-                .isNotBlank());
+        assertThat(model.elements("rule"))
+                .isNotEmpty()
+                .allSatisfy(rule -> assertThat(text(rule, "description")).isNotBlank());
         assertThat(model.elements("DMNShape")).isNotEmpty();
     }
 
     @Test
     void hasAFormForEveryUserTask() {
-        Stream<Path> forms = processes().flatMap(model -> model.elements("userTask").stream()
-                .map(task -> camunda(task, "formRef"))
-                .filter(form -> !form.startsWith("$"))
-                .map(form -> Path.of("forms", model.module(), form + ".form")));
+        Stream<Path> forms = processes()
+                .flatMap(model -> model.elements("userTask").stream()
+                        .map(task -> camunda(task, "formRef"))
+                        .filter(form -> !form.startsWith("$"))
+                        .map(form -> Path.of("forms", model.module(), form + ".form")));
 
         assertThat(forms).isNotEmpty().allSatisfy(form -> assertThat(form).isRegularFile());
     }

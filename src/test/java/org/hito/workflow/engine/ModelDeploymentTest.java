@@ -29,8 +29,7 @@ class ModelDeploymentTest {
 
     @Test
     void theFirstStartSealsItsDeploymentOnce() {
-        var seals = jdbc.sql(
-                """
+        var seals = jdbc.sql("""
                         SELECT v.data::json ->> 'deployment' FROM audit_entry e JOIN audit_value v USING (stream, seq)
                         WHERE e.event = 'model.sealed'
                         """);
@@ -54,14 +53,11 @@ class ModelDeploymentTest {
     @Test
     void unsupportedFormComponentStopsDeploymentAndNamesFileAndType() throws Exception {
         SortedMap<String, byte[]> models = ShippedModels.files();
-        models.put(
-                "forms/creation/broken.form",
-                """
+        models.put("forms/creation/broken.form", """
                 {"id":"broken","title":"Roto","type":"default","schemaVersion":18,
                  "executionPlatform":"Camunda Platform","executionPlatformVersion":"7.24.0",
                  "components":[{"type":"iframe","id":"Field_Page","key":"page","label":"Página","url":"https://example.org"}]}
-                """
-                        .getBytes(StandardCharsets.UTF_8));
+                """.getBytes(StandardCharsets.UTF_8));
         long before = repository.createDeploymentQuery().count();
 
         assertThatThrownBy(() -> deployment.deploy(models))

@@ -30,8 +30,9 @@ class ModelLanguageTest {
         Properties english = read("models_en");
 
         assertThat(new TreeSet<>(english.stringPropertyNames())).isEqualTo(spanish.keySet());
-        assertThat(english.values()).isNotEmpty().allSatisfy(text -> assertThat((String) text)
-                .isNotBlank());
+        assertThat(english.values())
+                .isNotEmpty()
+                .allSatisfy(text -> assertThat((String) text).isNotBlank());
     }
 
     @Test

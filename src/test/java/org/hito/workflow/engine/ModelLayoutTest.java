@@ -196,9 +196,11 @@ class ModelLayoutTest {
     void keepsEveryLabelInsideOneLane(ModelFile model) {
         Diagram diagram = Diagram.of(model);
 
-        assertThat(diagram.labels()).isNotEmpty().allSatisfy((id, label) -> assertThat(ids(model.elements("lane")))
-                .as(id)
-                .anyMatch(lane -> diagram.swimlanes().get(lane).contains(label)));
+        assertThat(diagram.labels())
+                .isNotEmpty()
+                .allSatisfy((id, label) -> assertThat(ids(model.elements("lane")))
+                        .as(id)
+                        .anyMatch(lane -> diagram.swimlanes().get(lane).contains(label)));
     }
 
     private static Set<String> reachable(ModelFile model, String node, Set<String> found) {

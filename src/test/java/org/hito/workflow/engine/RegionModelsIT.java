@@ -103,11 +103,7 @@ class RegionModelsIT extends ReleaseTestBase {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            quoteCharacter = '`',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
             creation/phase-strategy.bpmn | camunda:formRef="map-cluster" | camunda:formRef="no-form" | User Task “Trazar el mapa del cluster”: The form forms/creation/no-form.form does not exist
             creation/phase-strategy.bpmn | ${compileDossierDelegate} | ${runtime.exec()} | Service Task “Compilar el expediente”: Hito has no service
             creation/phase-strategy.bpmn | targetRef="ServiceTask_CompileDossier" | targetRef="EndEvent_PhaseSubmitted" | complete evidence

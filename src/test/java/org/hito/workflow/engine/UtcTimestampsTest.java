@@ -88,13 +88,10 @@ class UtcTimestampsTest {
     private void write(ZoneId zone, String id, Instant made) throws SQLException {
         TimeZone.setDefault(TimeZone.getTimeZone(zone));
         insert("INSERT INTO act_ru_task (id_, create_time_) VALUES (?, ?)", id, made);
-        insert(
-                """
+        insert("""
                 INSERT INTO inbox_task (id, created, due_order, process, process_definition, process_instance, business_key, element, form, state)
                 VALUES (?, ?, now(), '', '', '', '', '', '', 'OPEN')
-                """,
-                id,
-                made);
+                """, id, made);
         insert("INSERT INTO act_ru_job (id_, create_time_, duedate_, type_) VALUES (?, ?, ?, 'timer')", id, made, DUE);
         TimeZone.setDefault(before);
     }

@@ -131,13 +131,11 @@ class ExternalTasksIT extends ReleaseTestBase {
         assertThat(fetch("'businessKey':'other'")).isEmpty();
         assertThat(creation.auditEvents(stage)).isEqualTo(logged);
 
-        JsonNode task = fetch(
-                        """
+        JsonNode task = fetch("""
                 'variables':['amount','round'],'processVariables':{'amount':7},'localVariables':false,'businessKey':null,
                 'processDefinitionId':null,'processDefinitionIdIn':null,'processDefinitionKey':null,'processDefinitionKeyIn':null,
                 'processDefinitionVersionTag':null,'withoutTenantId':false,'tenantIdIn':null,'includeExtensionProperties':false
-                """)
-                .get(0);
+                """).get(0);
         String id = task.path("id").asString();
         assertThat(task.path("variables")).hasToString("{\"amount\":{\"type\":\"Long\",\"value\":7,\"valueInfo\":{}}}");
         assertThat(task.path("lockExpirationTime").asString()).matches("[\\d-]{10}T[\\d:]{8}\\.\\d{3}-0500");
@@ -279,8 +277,7 @@ class ExternalTasksIT extends ReleaseTestBase {
     @Test
     void aProjectPassesItsNameAndWaitsWhileItsInitiativeIsOnHold() {
         String file = "bpmn/project/project-gating.bpmn";
-        String step =
-                """
+        String step = """
                 <bpmn:serviceTask id='Erp' name='Abrir cuenta' camunda:type='external' camunda:topic='erp-cost-centre'>
                   <bpmn:extensionElements><camunda:inputOutput>
                     <camunda:inputParameter name='label'>${initiativeName}: ${projectName}</camunda:inputParameter>

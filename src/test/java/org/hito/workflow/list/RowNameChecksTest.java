@@ -18,10 +18,7 @@ class RowNameChecksTest {
     @Test
     void storedFaultsPassAndNewOnesDoNot() throws IOException {
         FormSchema schema = FormSchema.read(MAP, Files.readString(Path.of(MAP)));
-        ObjectNode stored = (ObjectNode)
-                JsonMapper.shared()
-                        .readTree(
-                                """
+        ObjectNode stored = (ObjectNode) JsonMapper.shared().readTree("""
                 {"components": [{"name": "Fincas"}, {"name": "fincas"}], "links": [{"from": "Fincas", "to": "Puerto"}]}
                 """);
         ObjectNode corrected = stored.deepCopy();

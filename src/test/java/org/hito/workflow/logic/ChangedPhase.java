@@ -88,8 +88,7 @@ public final class ChangedPhase {
 
     /** The manual's example. Without a budget it leads to {@code extra0}, and after its error to {@code rejected}. */
     public ChangedPhase accounting() {
-        String mapping =
-                """
+        String mapping = """
                 camunda:topic='erp-cost-centre'><bpmn:extensionElements><camunda:inputOutput>
                   <camunda:inputParameter name='reference'>${initiativeReference}</camunda:inputParameter>
                   <camunda:inputParameter name='amount'>${amount}</camunda:inputParameter>
@@ -134,8 +133,7 @@ public final class ChangedPhase {
                     <output id='Output' name='risk' typeRef='string'/>%s
                   </decisionTable></decision>
                 </definitions>
-                """
-                .formatted(
+                """.formatted(
                         type,
                         input,
                         IntStream.range(0, cells.length)
@@ -166,8 +164,7 @@ public final class ChangedPhase {
         return """
                 <bpmn:userTask id='UserTask_%1$s' name='Paso %1$s' camunda:formRef='%2$s' camunda:formRefBinding='deployment'
                     camunda:candidateGroups='director'><bpmn:documentation>Responda.</bpmn:documentation></bpmn:userTask>
-                """
-                .formatted(name, form);
+                """.formatted(name, form);
     }
 
     private static String flow(String from, String to, String condition) {

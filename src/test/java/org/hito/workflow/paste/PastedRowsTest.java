@@ -76,10 +76,7 @@ class PastedRowsTest {
                 "[{'_id':'a','activity':null,'start':null}]",
                 Files.readString(Path.of("src/test/resources/pasted/paste-excel-activities.tsv")));
 
-        assertThat(result.rows())
-                .isEqualTo(
-                        rows(
-                                """
+        assertThat(result.rows()).isEqualTo(rows("""
                 [{'activity':'Taller','deliverable':'Informe','owner':'Ana','start':'2027-02-01','end':'2027-03-15'},
                  {'activity':'Feria','deliverable':'Stand','owner':'Luis','start':'2027-04-01','end':'2027-04-15'}]"""));
         assertThat(result.messages()).containsExactly("Filas agregadas: 2. Revise la lista antes de continuar.");
@@ -92,10 +89,7 @@ class PastedRowsTest {
                 "[]",
                 "Actividad\tInicio\tFin\tMeta\tÁrea que mide\nA\t01/02/2027\tpronto\tmucho\tzzz\nB\tmarzo 2027\t\t12,5");
 
-        assertThat(result.rows())
-                .isEqualTo(
-                        rows(
-                                """
+        assertThat(result.rows()).isEqualTo(rows("""
                 [{'activity':'A','start':'2027-02-01','end':'pronto','target':'mucho','area':'zzz'},
                  {'activity':'B','start':'2027-03-01','target':12.5}]"""));
         assertThat(report(result))
@@ -105,10 +99,7 @@ class PastedRowsTest {
 
     @Test
     void headingsMayBeNearFormsButAreNotGuessed() {
-        Result result = paste(
-                SCHEDULE,
-                "[]",
-                """
+        Result result = paste(SCHEDULE, "[]", """
                 Plan 2027
                 N.º\tFecha de inicio\tNOMBRE DE LA ACTIVIDAD\tFecha\t¿Responsables?\tNotas
                 1\t15/02/2027\tTaller\t16/02/2027\tAna\tx
@@ -157,8 +148,7 @@ class PastedRowsTest {
 
     @Test
     void aPastedRowCompletesTheRowOfItsNameUnlessItConflicts() {
-        ArrayNode before = rows(
-                """
+        ArrayNode before = rows("""
                 [{'_id':'a','contributor':'Cámara','currency':'COP'},{'_id':'b','contributor':'Alcaldía','amount':5},{'_id':'c','currency':'COP'}]""");
         ArrayNode copy = before.deepCopy();
 
@@ -170,10 +160,7 @@ class PastedRowsTest {
                 Set.of(),
                 Reading.AUTOMATIC);
 
-        assertThat(result.rows())
-                .isEqualTo(
-                        rows(
-                                """
+        assertThat(result.rows()).isEqualTo(rows("""
                 [{'_id':'a','contributor':'Cámara','currency':'USD','amount':1500},{'_id':'b','contributor':'Alcaldía','amount':5},
                  {'contributor':'Alcaldía','amount':2000000,'currency':'COP'}]"""));
         assertThat(result.messages()).singleElement().asString().contains("agregadas: 1. Filas completadas: 1.");
@@ -242,14 +229,10 @@ class PastedRowsTest {
 
     @Test
     void aPositionColumnIsNamedOnlyIfItDoesNotCountTheRows() {
-        FormField list = FormSchema.read(
-                        "ranks.form",
-                        """
+        FormField list = FormSchema.read("ranks.form", """
                 {"type":"default","id":"ranks","schemaVersion":18,"components":[{"type":"dynamiclist","id":"l","path":"rows","label":"Filas",
                  "allowAddRemove":true,"components":[{"type":"number","id":"r","key":"rank","label":"Orden","properties":{"position":"true"}},
-                 {"type":"textfield","id":"n","key":"name","label":"Nombre"}]}]}""")
-                .field("rows")
-                .orElseThrow();
+                 {"type":"textfield","id":"n","key":"name","label":"Nombre"}]}]}""").field("rows").orElseThrow();
 
         assertThat(paste(list, "[]", "Nombre\tOrden\nA\t1\nB\t2").messages()).hasSize(1);
         Result result = paste(list, "[]", "2\tA\n1\tB");
@@ -442,10 +425,7 @@ class PastedRowsTest {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
         Aportante\\tMonto (millones)\\nAlcaldía\\t4,8                     | scale.B   | MILLIONS   | amount | 4800000
         Aportante\\tMonto (millones)\\nAlcaldía\\t48                      | scale.B   | AS_WRITTEN | amount | 48
         Aportante\\tMonto (mill.)\\nAlcaldía\\t4,8                        | scale.B   | MILLIONS   | amount | 4800000

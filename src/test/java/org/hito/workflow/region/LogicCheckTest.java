@@ -37,15 +37,13 @@ class LogicCheckTest {
         List<String> tables = ShippedModels.files().keySet().stream()
                 .filter(it -> it.endsWith(".dmn"))
                 .toList();
-        assertThat(tables).isNotEmpty().allSatisfy(it -> assertThat(problems(Map.of(it, shipped(it))))
-                .isEmpty());
+        assertThat(tables)
+                .isNotEmpty()
+                .allSatisfy(it -> assertThat(problems(Map.of(it, shipped(it)))).isEmpty());
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
             &lt;= 30                  | &lt;= 20                  | WARNING dmn-gap
             &lt;= 30                  | &lt;= abs(30)             | WARNING dmn-cell.NUMBER
             hitPolicy="FIRST"         | hitPolicy="COLLECT"       | WARNING dmn-hit-policy
@@ -60,11 +58,7 @@ class LogicCheckTest {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            quoteCharacter = '`',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
             > 5          | >= 5                                 | ERROR dmn-overlap
             > 5          | > 6                                  | NOTICE dmn-unmatched
             > 5          | [6..50]                              | NOTICE dmn-unmatched
@@ -94,11 +88,7 @@ class LogicCheckTest {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            quoteCharacter = '`',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
             'risk'        | 'checksMet'                                    | rule-result
             'risk'        | 'plannedDate'                                  | rule-result
             'risk'        | 'amount'                                       | rule-result
@@ -116,11 +106,7 @@ class LogicCheckTest {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            quoteCharacter = '`',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
             flagged     | 'checkbox'                                        | ERROR answer-reserved
             plannedDate | 'checkbox'                                        | ERROR answer-reserved
             round       | 'number'                                          | WARNING answer-reserved
@@ -134,11 +120,7 @@ class LogicCheckTest {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            quoteCharacter = '`',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
             ${amount}           | ${execution.getVariables()}                 | ERROR external-input
             ${amount}           | ${compileDossierDelegate}                   | ERROR external-input
             ${amount}           | <camunda:list/>                             | ERROR external-input

@@ -39,8 +39,7 @@ import org.hito.workflow.engine.ShippedModels;
 /** Changes a shipped model as an analyst would in Camunda Modeler, without the layout. */
 final class ModelChangeBuilder {
 
-    private static final String FORM =
-            """
+    private static final String FORM = """
             {"id":"%1$s","type":"default","components":[
               {"type":"checkbox","key":"%1$sTicked","label":"Aplica"},
               {"type":"number","key":"%1$sAmount","label":"Monto"},

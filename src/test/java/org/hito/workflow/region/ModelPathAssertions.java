@@ -42,15 +42,11 @@ final class ModelPathAssertions {
 
     /** Without ballots. */
     List<OpenTask> openTasks() {
-        return jdbc.sql(
-                        """
+        return jdbc.sql("""
                         SELECT t.id, process_instance AS instance, process_definition AS definition, element, form,
                           e.priority_ > 1000 AS catch_up
                         FROM inbox_task t JOIN act_ru_task e ON e.id_ = t.id WHERE initiative = ? AND seat IS NULL
-                        """)
-                .param(initiative)
-                .query(Rows.of(OpenTask.class))
-                .list();
+                        """).param(initiative).query(Rows.of(OpenTask.class)).list();
     }
 
     boolean isWaived(String element) {
@@ -73,20 +69,16 @@ final class ModelPathAssertions {
 
     /** Each finished instance has a way through its last model on which every task was done, timed out or waived. */
     void assertNoStepLeftOut() {
-        List<Instance> finished = jdbc.sql(
-                        """
+        List<Instance> finished =
+                jdbc.sql("""
                         SELECT id, definition FROM engine_process WHERE state = 'COMPLETED'
                           AND id IN (SELECT process_instance FROM inbox_task WHERE initiative = ? AND seat IS NULL)
-                        """)
-                .param(initiative)
-                .query(Rows.of(Instance.class))
-                .list();
+                        """).param(initiative).query(Rows.of(Instance.class)).list();
         assertThat(finished).isNotEmpty().allSatisfy(this::assertNoStepLeftOut);
     }
 
     private void assertNoStepLeftOut(Instance instance) {
-        Set<String> settled = jdbc.sql(
-                        """
+        Set<String> settled = jdbc.sql("""
                         SELECT element FROM engine_step WHERE process = :instance
                         UNION SELECT form FROM inbox_task WHERE process_instance = :instance
                         UNION SELECT element FROM inbox_waiver WHERE initiative = :initiative

@@ -186,8 +186,10 @@ class OrdinaryBpmnIT extends ReleaseTestBase {
     }
 
     private List<MyTasks.TaskView> open(Stage stage, UUID person) {
-        return creation.as(person, () -> tasks.page(stage.initiative(), MyTasks.Scope.BOTH, null, 50)
-                .items());
+        return creation.as(
+                person,
+                () -> tasks.page(stage.initiative(), MyTasks.Scope.BOTH, null, 50)
+                        .items());
     }
 
     private List<String> forms(Stage stage) {

@@ -89,10 +89,7 @@ class OrdinaryBpmnTest {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            quoteCharacter = '`',
-            textBlock =
-                    """
+    @CsvSource(quoteCharacter = '`', textBlock = """
             creation/phase-strategy, UserTask_MapCluster, scope == 'NATIONAL',
             creation/phase-strategy, UserTask_MapCluster, scope == 'GLOBAL', flow-unused
             creation/phase-strategy, UserTask_MapCluster, earlyRisk == 'HIGH',
@@ -129,10 +126,7 @@ class OrdinaryBpmnTest {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            quoteCharacter = '`',
-            textBlock =
-                    """
+    @CsvSource(quoteCharacter = '`', textBlock = """
             all(eachRisk == 'LOW'),
             any(eachTicked and eachAmount > 5) or not all(eachRisk == 'LOW'),
             eachRisk == 'LOW', members-quantifier

@@ -258,8 +258,7 @@ abstract class RandomHistoriesTestBase extends ReleaseTestBase {
         }
 
         private String firstInstance() {
-            return jdbc.sql(
-                            """
+            return jdbc.sql("""
                             SELECT proc_inst_id_ FROM act_ru_variable v JOIN act_re_procdef d ON d.id_ = v.proc_def_id_
                             WHERE v.text_ = ? AND d.key_ = ?
                             """)
@@ -286,9 +285,7 @@ abstract class RandomHistoriesTestBase extends ReleaseTestBase {
                     .filter(it -> tasks.contains(it.id()))
                     .sorted(Comparator.comparing(TaskView::definition))
                     .forEach(task -> moves.add(() -> work(task)));
-            idsUnder(
-                            root,
-                            """
+            idsUnder(root, """
                             SELECT j.id_ FROM act_ru_job j JOIN tree ON tree.id = j.execution_id_
                             WHERE j.handler_cfg_ LIKE '%Own%' ORDER BY j.handler_cfg_
                             """)
@@ -361,11 +358,13 @@ abstract class RandomHistoriesTestBase extends ReleaseTestBase {
         }
 
         private void assertConsequences(OpenTask task, Answer answer, List<OpenTask> opened) {
-            changes.stream().filter(it -> it.question.equals(task.form())).forEach(change -> change.consequences()
-                    .forEach((form, condition) -> assertThat(opened)
-                            .as("%s after %s", form, answer)
-                            .filteredOn(it -> it.form().equals(form))
-                            .hasSize(condition.test(answer) && !isWaived(task, change, form) ? 1 : 0)));
+            changes.stream()
+                    .filter(it -> it.question.equals(task.form()))
+                    .forEach(change -> change.consequences()
+                            .forEach((form, condition) -> assertThat(opened)
+                                    .as("%s after %s", form, answer)
+                                    .filteredOn(it -> it.form().equals(form))
+                                    .hasSize(condition.test(answer) && !isWaived(task, change, form) ? 1 : 0)));
         }
 
         /** A later migration can waive the steps that follow an open catch-up task. */
@@ -432,15 +431,10 @@ abstract class RandomHistoriesTestBase extends ReleaseTestBase {
     }
 
     private List<String> idsUnder(String root, String query) {
-        return jdbc.sql(
-                        """
+        return jdbc.sql("""
                 WITH RECURSIVE tree AS (
                     SELECT id_ AS id, act_id_ FROM act_ru_execution WHERE id_ = ?
                     UNION SELECT e.id_, e.act_id_ FROM act_ru_execution e JOIN tree ON tree.id IN (e.parent_id_, e.super_exec_))
-                """
-                                + query)
-                .param(root)
-                .query(String.class)
-                .list();
+                """ + query).param(root).query(String.class).list();
     }
 }

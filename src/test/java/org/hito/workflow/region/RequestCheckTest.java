@@ -172,8 +172,9 @@ class RequestCheckTest {
     void aMistypedKeyIsNamedAndTheOwnAnswersAreListedFirst() {
         request.when(request.after("Start"), "askAmout > 5");
 
-        assertThat(request.faults()).anySatisfy(it -> assertThat(it.message(Locale.ENGLISH))
-                .contains("No form or step has “askAmout”", "variables: askAmount"));
+        assertThat(request.faults())
+                .anySatisfy(it -> assertThat(it.message(Locale.ENGLISH))
+                        .contains("No form or step has “askAmout”", "variables: askAmount"));
     }
 
     @Test

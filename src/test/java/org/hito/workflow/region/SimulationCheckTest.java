@@ -32,11 +32,7 @@ class SimulationCheckTest {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            quoteCharacter = '`',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
             askTicked | !askTicked |
             askRisk == 'LOW' | askRisk == 'HIGH' |
             askAmount > 5 | askAmount <= 5 or askAmount == null |
@@ -193,10 +189,7 @@ class SimulationCheckTest {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
             i18n/forms_en.properties | key=\\u12
             bpmn/creation/phase-strategy.bpmn | <definitions xmlns="http://www.omg.org/spec/BPMN/20100524/MODEL" targetNamespace="x"><process id="phase-strategy"/></definitions>
             forms/project/map-cluster.form | {"id":"map-cluster","components":[{"type":"checkbox","key":"a"}]}

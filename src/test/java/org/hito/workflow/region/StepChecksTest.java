@@ -16,10 +16,7 @@ class StepChecksTest {
     private static final String DIRECTOR = "camunda:candidateGroups=\"director\"";
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
             camunda:candidateGroups="legal, chair" camunda:dueDate="P365D" | ''
             camunda:assignee="ana"                                         | ''
             camunda:candidateGroups="adviser"                              | NOTICE role-not-held

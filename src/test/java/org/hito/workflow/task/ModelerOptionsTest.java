@@ -17,8 +17,7 @@ import tools.jackson.databind.json.JsonMapper;
 @HitoTest
 class ModelerOptionsTest {
 
-    private static final String FORM =
-            """
+    private static final String FORM = """
             {"id": "order", "type": "default", "components": [
               {"type": "textfield", "key": "code", "label": "Código", "properties": {"example": "OC-12"},
                "validate": {"pattern": "^OC-[0-9]+$", "patternErrorMessage": "Use el número de la orden, como {OC-12}"}},

@@ -59,14 +59,25 @@ class RetentionApi {
 
     /** @param about the person or contact, or null for all data */
     @Schema(name = "Standing")
-    record HoldJson(UUID id, @Nullable UUID about, String grounds, Instant setAt, @Nullable Instant liftedAt) {}
+    record HoldJson(
+            UUID id,
+            @Nullable UUID about,
+            String grounds,
+            Instant setAt,
+            @Nullable Instant liftedAt) {}
 
     /**
      * @param entry the number of the entry in the system's audit log that lists what was erased and what was retained
      * @param until the end of the legal retention period of the remaining data, or null
      */
     @Schema(name = "Gone")
-    record ErasureJson(String kind, UUID id, ErasureReason ground, Instant at, long entry, @Nullable LocalDate until) {}
+    record ErasureJson(
+            String kind,
+            UUID id,
+            ErasureReason ground,
+            Instant at,
+            long entry,
+            @Nullable LocalDate until) {}
 
     @GetMapping("/api/retention")
     @Operation(

@@ -8,4 +8,8 @@ import org.jspecify.annotations.Nullable;
  * @param marker the CSS class that colours the element; the text conveys the same information
  * @param path the link target, or null
  */
-record DiagramNote(String element, String text, String marker, @Nullable String path) {}
+record DiagramNote(
+        String element,
+        String text,
+        String marker,
+        @Nullable String path) {}

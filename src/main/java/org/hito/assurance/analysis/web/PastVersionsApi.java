@@ -39,7 +39,11 @@ class PastVersionsApi {
 
     @Schema(name = "VersionChange")
     record ChangeJson(
-            VersionChange.Kind kind, String element, String name, @Nullable String before, @Nullable String after) {}
+            VersionChange.Kind kind,
+            String element,
+            String name,
+            @Nullable String before,
+            @Nullable String after) {}
 
     @Schema(name = "VersionSince")
     record SinceJson(int version, OffsetDateTime since) {}

@@ -9,8 +9,12 @@ import org.springframework.format.annotation.DateTimeFormat;
 /** The query parameters of the red flag list. The default period is the year up to today. */
 record RedFlagQuery(
         @Nullable RedFlag clue,
-        @DateTimeFormat(iso = DateTimeFormat.ISO.DATE) @Nullable LocalDate from,
-        @DateTimeFormat(iso = DateTimeFormat.ISO.DATE) @Nullable LocalDate to) {
+
+        @DateTimeFormat(iso = DateTimeFormat.ISO.DATE) @Nullable
+        LocalDate from,
+
+        @DateTimeFormat(iso = DateTimeFormat.ISO.DATE) @Nullable
+        LocalDate to) {
 
     RedFlags.Filter on(LocalDate today) {
         LocalDate last = to == null ? today : to;

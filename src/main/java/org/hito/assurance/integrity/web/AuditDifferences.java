@@ -45,7 +45,11 @@ public class AuditDifferences {
      * @param path the page that shows both values, for auditors, or null
      */
     public record DifferingRecord(
-            String kind, String history, boolean spoiled, @Nullable String said, @Nullable String path) {}
+            String kind,
+            String history,
+            boolean spoiled,
+            @Nullable String said,
+            @Nullable String path) {}
 
     /** @param more the number of further records */
     public record DifferingRecords(List<DifferingRecord> first, int more) {}
@@ -80,7 +84,11 @@ public class AuditDifferences {
      * @param lines both values, for auditors; others learn only that differences exist
      * @param partial set if some records were left to the full check
      */
-    public record PageDifferences(boolean any, List<Line> lines, Scope scope, @Nullable PartialNote partial) {}
+    public record PageDifferences(
+            boolean any,
+            List<Line> lines,
+            Scope scope,
+            @Nullable PartialNote partial) {}
 
     /**
      * What a long list says about the last full check.

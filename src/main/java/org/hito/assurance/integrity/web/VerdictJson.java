@@ -35,7 +35,11 @@ record VerdictJson(
      * @param mended when it passed again
      */
     @Schema(name = "Mended")
-    record ResolvedProblem(long seq, Flaw flaw, OffsetDateTime found, @Nullable OffsetDateTime mended) {}
+    record ResolvedProblem(
+            long seq,
+            Flaw flaw,
+            OffsetDateTime found,
+            @Nullable OffsetDateTime mended) {}
 
     static VerdictJson of(Integrity integrity, CommunityCalendar calendar) {
         AuditLogVerifier.Verdict chain = integrity.chain();

@@ -55,16 +55,20 @@ class ImportListPage {
                                 "import.kind." + it.event.entry().text("importKind"), "record-type.import"))
                 .below(file);
         list.text("sha256", it -> it.event.entry().text("sha256")).below(file);
-        var records = list.text("records", it -> it.counts.stream()
-                .map(count -> message(
-                        "imports.count",
-                        ListExport.text("record-type." + count.type()),
-                        count.created(),
-                        count.replaced()))
-                .toList());
-        list.text("totals", it -> it.sums.stream()
-                        .map(sum -> message("imports.sum." + sum.kind(), sum.amount(), sum.currency()))
-                        .toList())
+        var records = list.text(
+                "records",
+                it -> it.counts.stream()
+                        .map(count -> message(
+                                "imports.count",
+                                ListExport.text("record-type." + count.type()),
+                                count.created(),
+                                count.replaced()))
+                        .toList());
+        list.text(
+                        "totals",
+                        it -> it.sums.stream()
+                                .map(sum -> message("imports.sum." + sum.kind(), sum.amount(), sum.currency()))
+                                .toList())
                 .below(records);
         list.flag("annulled", Row::annulled).exportOnly();
         EventColumns.add(list, Row::event);

@@ -52,8 +52,11 @@ class AuditSearchPages {
                                         : it.entry().data().get("origin")))
                         .toList());
         model.addAttribute("next", page.next());
-        ListExport.offer(model, "history", next -> search.page(asked.toCriteria(), next, PageLimit.MAX)
-                        .map(it -> HistoryLine.of(it, it.path())))
+        ListExport.offer(
+                        model,
+                        "history",
+                        next -> search.page(asked.toCriteria(), next, PageLimit.MAX)
+                                .map(it -> HistoryLine.of(it, it.path())))
                 .column("date", it -> it.at())
                 .column("person", it -> it.who())
                 .column("description", it -> it.text());

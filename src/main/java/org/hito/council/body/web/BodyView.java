@@ -65,7 +65,11 @@ public record BodyView(
 
     /** Who may vote for the seat when its holder does not. */
     public record SubstituteView(
-            String person, String name, LocalDate since, @Nullable LocalDate until, boolean accountClosed) {}
+            String person,
+            String name,
+            LocalDate since,
+            @Nullable LocalDate until,
+            boolean accountClosed) {}
 
     /**
      * A voting rule with its effective date.

@@ -39,7 +39,9 @@ record RuleInput(
         @Nullable Boolean choicesInWriting,
         @Nullable Boolean secretBallot,
         @Nullable Boolean waitForAllPresent,
-        @DateTimeFormat(iso = DateTimeFormat.ISO.DATE) @Nullable LocalDate from)
+
+        @DateTimeFormat(iso = DateTimeFormat.ISO.DATE) @Nullable
+        LocalDate from)
         implements Serializable {
 
     CouncilRule rule() {

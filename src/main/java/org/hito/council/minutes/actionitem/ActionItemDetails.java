@@ -10,4 +10,5 @@ import org.jspecify.annotations.Nullable;
  * @param person the assignee, or null if they have no account
  * @param name the name of an assignee without an account, or null
  */
-public record ActionItemDetails(String text, @Nullable UUID person, @Nullable String name, LocalDate until) {}
+public record ActionItemDetails(
+        String text, @Nullable UUID person, @Nullable String name, LocalDate until) {}

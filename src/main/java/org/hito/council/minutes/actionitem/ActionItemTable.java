@@ -26,8 +26,7 @@ class ActionItemTable {
     }
 
     void add(ActionItem task) {
-        jdbc.sql(
-                        """
+        jdbc.sql("""
                         INSERT INTO council_agreed_task (id, minutes, body, point, ordinal, text, person, name, asked, due, agreed_at, status)
                         VALUES (:id, :minutes, :body, :point,
                           (SELECT count(*) + 1 FROM council_agreed_task WHERE minutes = :minutes AND point = :point),
@@ -94,15 +93,11 @@ class ActionItemTable {
 
     /** Returns a body's open action items and those settled since its last session began, earliest due date first. */
     List<ActionItem> sinceLastSession(UUID body) {
-        return jdbc.sql(
-                        """
+        return jdbc.sql("""
                         SELECT * FROM council_agreed_task t WHERE body = ? AND (status = 'OPEN' OR status <> 'DROPPED' AND settled_at >=
                           coalesce((SELECT max(started) FROM council_session s WHERE s.body = t.body AND s.status = 'CLOSED'), '-infinity'))
                         ORDER BY due, agreed_at, id
-                        """)
-                .param(body)
-                .query((row, n) -> task(row))
-                .list();
+                        """).param(body).query((row, n) -> task(row)).list();
     }
 
     private static ActionItem task(ResultSet row) throws SQLException {

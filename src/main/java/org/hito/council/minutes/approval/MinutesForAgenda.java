@@ -63,17 +63,11 @@ class MinutesForAgenda implements MinutesAwaitingApproval {
     }
 
     private List<Minutes> waiting(UUID body) {
-        return jdbc
-                .sql(
-                        """
+        return jdbc.sql("""
                         SELECT id FROM council_minutes m WHERE body = ? AND status = 'DRAFT'
                           AND (SELECT kind FROM council_body WHERE id = m.body) <> 'ADVISORY_COUNCIL'
                           AND NOT EXISTS (SELECT 1 FROM council_minutes_point p WHERE p.minutes = m.id AND p.open) ORDER BY number
-                        """)
-                .param(body)
-                .query(UUID.class)
-                .list()
-                .stream()
+                        """).param(body).query(UUID.class).list().stream()
                 .flatMap(it -> minutes.find(it).stream())
                 .toList();
     }

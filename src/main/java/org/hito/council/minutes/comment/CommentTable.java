@@ -22,8 +22,7 @@ public class CommentTable {
     }
 
     public void share(CommentPeriod commentPeriod) {
-        jdbc.sql(
-                        """
+        jdbc.sql("""
                         INSERT INTO council_draft_sharing (minutes, until, shared_by, shared_at) VALUES (?, ?, ?, ?)
                         ON CONFLICT (minutes) DO UPDATE
                           SET until = excluded.until, shared_by = excluded.shared_by, shared_at = excluded.shared_at
@@ -45,8 +44,7 @@ public class CommentTable {
 
     /** Returns the comment periods that ended before this day, for minutes that are still drafts. */
     List<CommentPeriod> sharedUntilBefore(LocalDate day) {
-        return jdbc.sql(
-                        """
+        return jdbc.sql("""
                         SELECT s.* FROM council_draft_sharing s JOIN council_minutes m ON m.id = s.minutes
                         WHERE m.status = 'DRAFT' AND s.until < ?
                         """)
@@ -71,15 +69,11 @@ public class CommentTable {
 
     /** Whether the draft has unanswered comments, as defined by {@link DraftComment#answered}. */
     public boolean hasUnanswered(UUID minutes) {
-        return jdbc.sql(
-                        """
+        return jdbc.sql("""
                         SELECT EXISTS (SELECT 1 FROM council_draft_comment c JOIN council_draft_point p ON p.id = c.point
                           WHERE p.minutes = ?
                             AND NOT EXISTS (SELECT 1 FROM council_draft_wording w WHERE w.point = p.id AND w.written_at >= c.at))
-                        """)
-                .param(minutes)
-                .query(Boolean.class)
-                .single();
+                        """).param(minutes).query(Boolean.class).single();
     }
 
     /** A draft with its number of unanswered comments. */
@@ -87,23 +81,18 @@ public class CommentTable {
 
     /** Counts the unanswered comments written by anyone but this person; see {@link DraftComment#answered}. */
     public List<Unanswered> unanswered(UUID person) {
-        return jdbc.sql(
-                        """
+        return jdbc.sql("""
                         SELECT m.id AS minutes, count(*) AS comments FROM council_draft_comment c
                         JOIN council_draft_point p ON p.id = c.point JOIN council_minutes m ON m.id = p.minutes
                         WHERE m.status = 'DRAFT' AND c.person <> ?
                           AND NOT EXISTS (SELECT 1 FROM council_draft_wording w WHERE w.point = p.id AND w.written_at >= c.at)
                         GROUP BY m.id, m.drafted_at ORDER BY m.drafted_at
-                        """)
-                .param(person)
-                .query(Unanswered.class)
-                .list();
+                        """).param(person).query(Unanswered.class).list();
     }
 
     /** Returns the comments on all agenda items of the minutes, oldest first. */
     public List<DraftComment> comments(UUID minutes) {
-        return jdbc.sql(
-                        """
+        return jdbc.sql("""
                         SELECT c.* FROM council_draft_comment c JOIN council_draft_point p ON p.id = c.point
                         WHERE p.minutes = ? ORDER BY c.at, c.id
                         """)

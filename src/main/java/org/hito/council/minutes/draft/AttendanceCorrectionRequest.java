@@ -19,12 +19,20 @@ import org.jspecify.annotations.Nullable;
  */
 @Schema(name = "SentAttendanceCorrection")
 public record AttendanceCorrectionRequest(
-        @Schema(requiredMode = RequiredMode.REQUIRED) @Nullable String seat,
+        @Schema(requiredMode = RequiredMode.REQUIRED) @Nullable
+        String seat,
+
         @Nullable Integer stay,
-        @Schema(requiredMode = RequiredMode.REQUIRED) @Nullable String mode,
+
+        @Schema(requiredMode = RequiredMode.REQUIRED) @Nullable
+        String mode,
+
         @Nullable String arrived,
         @Nullable String left,
         @Nullable String replacement,
-        @Schema(requiredMode = RequiredMode.REQUIRED) @Nullable String grounds,
+
+        @Schema(requiredMode = RequiredMode.REQUIRED) @Nullable
+        String grounds,
+
         @JsonAnySetter @Schema(hidden = true) @Nullable Map<String, @Nullable Object> others)
         implements ExtraKeys {}

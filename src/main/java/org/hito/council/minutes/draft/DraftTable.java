@@ -15,8 +15,7 @@ import org.springframework.stereotype.Component;
 @Component
 public class DraftTable {
 
-    private static final String POINTS =
-            """
+    private static final String POINTS = """
             SELECT p.id, p.minutes, p.number, p.place, w.id AS wording, w.ordinal, w.title, w.discussed, w.recommendations, w.written_by, w.written_at
             FROM council_draft_point p
             LEFT JOIN LATERAL (SELECT * FROM council_draft_wording WHERE point = p.id ORDER BY ordinal DESC LIMIT 1) w ON true
@@ -87,8 +86,7 @@ public class DraftTable {
     }
 
     void addWording(UUID point, DraftPoint.Wording wording) {
-        jdbc.sql(
-                        """
+        jdbc.sql("""
                         INSERT INTO council_draft_wording (id, point, ordinal, title, discussed, recommendations, written_by, written_at)
                         VALUES (?, ?, ?, ?, ?, ?, ?, ?)
                         """)

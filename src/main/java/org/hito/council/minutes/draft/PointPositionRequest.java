@@ -14,5 +14,5 @@ import org.jspecify.annotations.Nullable;
  */
 @Schema(name = "SentPlace")
 record PointPositionRequest(
-        @Nullable Integer place, @JsonAnySetter @Schema(hidden = true) @Nullable Map<String, @Nullable Object> others)
-        implements ExtraKeys {}
+        @Nullable Integer place,
+        @JsonAnySetter @Schema(hidden = true) @Nullable Map<String, @Nullable Object> others) implements ExtraKeys {}

@@ -14,7 +14,9 @@ import org.jspecify.annotations.Nullable;
  */
 @Schema(name = "SentFormalities")
 record SessionFormalitiesRequest(
-        @Schema(allowableValues = {"ORDINARY", "EXTRAORDINARY"}) @Nullable String type,
+        @Schema(allowableValues = {"ORDINARY", "EXTRAORDINARY"}) @Nullable
+        String type,
+
         @Nullable Boolean agendaApproved,
         @JsonAnySetter @Schema(hidden = true) @Nullable Map<String, @Nullable Object> others)
         implements ExtraKeys {}

@@ -13,5 +13,5 @@ import org.jspecify.annotations.Nullable;
  */
 @Schema(name = "SentCorrection")
 public record MinutesCorrectionRequest(
-        @Nullable String text, @JsonAnySetter @Schema(hidden = true) @Nullable Map<String, @Nullable Object> others)
-        implements ExtraKeys {}
+        @Nullable String text,
+        @JsonAnySetter @Schema(hidden = true) @Nullable Map<String, @Nullable Object> others) implements ExtraKeys {}

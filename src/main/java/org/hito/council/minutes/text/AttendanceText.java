@@ -130,8 +130,9 @@ final class AttendanceText {
     }
 
     private Stream<String> guests() {
-        return session.agenda().stream().flatMap(point -> sources.guests().stream()
-                .filter(it -> it.item().equals(point.item()))
-                .map(it -> formatter.message("guest", MinutesFormatter.line(it.name()), point.number())));
+        return session.agenda().stream()
+                .flatMap(point -> sources.guests().stream()
+                        .filter(it -> it.item().equals(point.item()))
+                        .map(it -> formatter.message("guest", MinutesFormatter.line(it.name()), point.number())));
     }
 }

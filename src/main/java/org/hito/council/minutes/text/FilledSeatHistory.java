@@ -44,10 +44,11 @@ public class FilledSeatHistory {
         if (opened == null || session.seats().isEmpty()) {
             return members;
         }
-        entries(session).forEach(entry -> holders(entry, session)
-                .ifPresent(it -> members.put(
-                        members.isEmpty() ? opened : Collections.max(List.of(entry.at(), opened.plusNanos(1))),
-                        it.size())));
+        entries(session)
+                .forEach(entry -> holders(entry, session)
+                        .ifPresent(it -> members.put(
+                                members.isEmpty() ? opened : Collections.max(List.of(entry.at(), opened.plusNanos(1))),
+                                it.size())));
         // Earlier releases did not log the holders.
         members.putIfAbsent(opened, (int) session.seats().stream()
                 .filter(it -> it.holder() != null || !it.attendancePeriods().isEmpty())

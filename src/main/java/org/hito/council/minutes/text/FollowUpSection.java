@@ -56,14 +56,15 @@ public final class FollowUpSection {
     /** Only the rows of these points; empty if they have none. */
     public static Optional<Part> extract(MinutesText text, Set<Integer> points) {
         List<String> numbers = points.stream().map(SessionMinutes::number).toList();
-        return find(text).flatMap(part -> Optional.ofNullable(part.table())
-                .map(table -> new Table(
-                        table.columns(),
-                        table.rows().stream()
-                                .filter(it -> numbers.contains(it.get(MinutesCopies.POINT_COLUMN)))
-                                .toList()))
-                .filter(table -> !table.rows().isEmpty())
-                .map(table -> section(part.heading(), List.of(), table)));
+        return find(text)
+                .flatMap(part -> Optional.ofNullable(part.table())
+                        .map(table -> new Table(
+                                table.columns(),
+                                table.rows().stream()
+                                        .filter(it -> numbers.contains(it.get(MinutesCopies.POINT_COLUMN)))
+                                        .toList()))
+                        .filter(table -> !table.rows().isEmpty())
+                        .map(table -> section(part.heading(), List.of(), table)));
     }
 
     private static Optional<Part> find(MinutesText text) {

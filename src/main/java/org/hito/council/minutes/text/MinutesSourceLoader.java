@@ -150,10 +150,11 @@ public class MinutesSourceLoader {
             Map<UUID, List<PhonedVote>> phoned,
             Map<UUID, List<Step>> stepsByRound) {
         Set<UUID> ids = new HashSet<>(List.of(session.convenedBy(), session.secretary()));
-        session.seats().forEach(seat -> Stream.concat(
-                        Stream.ofNullable(seat.holder()),
-                        seat.attendancePeriods().stream().map(AttendancePeriod::person))
-                .forEach(ids::add));
+        session.seats()
+                .forEach(seat -> Stream.concat(
+                                Stream.ofNullable(seat.holder()),
+                                seat.attendancePeriods().stream().map(AttendancePeriod::person))
+                        .forEach(ids::add));
         session.seats().stream()
                 .flatMap(it -> it.attendancePeriods().stream())
                 .flatMap(it -> Stream.ofNullable(it.represents()))

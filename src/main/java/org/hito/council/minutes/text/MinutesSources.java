@@ -98,7 +98,12 @@ public record MinutesSources(
      * @param by who acted, or null for the application
      * @param possible empty if the page showed nothing new
      */
-    record Step(Instant at, String what, @Nullable String institution, @Nullable UUID by, List<RuleMessage> possible) {
+    record Step(
+            Instant at,
+            String what,
+            @Nullable String institution,
+            @Nullable UUID by,
+            List<RuleMessage> possible) {
 
         /** Whether a member objected to approval by consent. */
         boolean objects() {

@@ -71,7 +71,11 @@ public record MinutesView(
      * @param by user name
      * @param round the vote with which the body approved them itself, or null
      */
-    public record ApprovalView(String by, String byName, OffsetDateTime at, @Nullable UUID round) {}
+    public record ApprovalView(
+            String by,
+            String byName,
+            OffsetDateTime at,
+            @Nullable UUID round) {}
 
     /** @param person user name */
     public record SignatureView(

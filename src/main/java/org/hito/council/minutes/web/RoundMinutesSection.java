@@ -16,7 +16,8 @@ class RoundMinutesSection implements RoundPageSection {
      * @param extract the path of the extract that records the vote, or null
      * @param ofWrittenVote null for a vote in a session, and if the user may neither read nor request the minutes
      */
-    public record MinutesLinks(@Nullable String extract, @Nullable MinutesReference ofWrittenVote) {}
+    public record MinutesLinks(
+            @Nullable String extract, @Nullable MinutesReference ofWrittenVote) {}
 
     private final MinutesExtracts extracts;
     private final MinutesOfVote minutes;

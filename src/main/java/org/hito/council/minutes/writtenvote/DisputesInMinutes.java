@@ -65,8 +65,7 @@ public class DisputesInMinutes {
 
     /** The disputed votes of minutes that the user may read. */
     public List<Note> of(Minutes minutes) {
-        List<UUID> objected = jdbc.sql(
-                        """
+        List<UUID> objected = jdbc.sql("""
                         SELECT DISTINCT round FROM council_objection
                         WHERE round = CAST(? AS uuid) OR round IN (SELECT round FROM council_session_point WHERE session = CAST(? AS uuid))
                         """)

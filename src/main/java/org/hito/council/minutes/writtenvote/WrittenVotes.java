@@ -45,8 +45,7 @@ public class WrittenVotes {
         if (chaired.isEmpty() && !team.rolesOf(person).contains(TeamRole.SECRETARY)) {
             return List.of();
         }
-        return rounds.all(jdbc.sql(
-                        """
+        return rounds.all(jdbc.sql("""
                         SELECT r.id FROM council_round r JOIN council_item i ON i.id = r.item
                         WHERE r.status = 'CLOSED' AND NOT r.in_session AND (i.body = ANY (:chaired) OR EXISTS (
                             SELECT 1 FROM hito_past.team_today t

@@ -44,8 +44,7 @@ public class AgendaVoteTransfers {
      * Most matters are already decided, so the query starts from those without a round and those whose vote is open or
      * adjourned.
      */
-    private static final String WAITING =
-            """
+    private static final String WAITING = """
             SELECT %s FROM council_item i
             LEFT JOIN LATERAL (SELECT status, resumed_at, in_session FROM council_round WHERE item = i.id
               ORDER BY number DESC LIMIT 1) r ON true
@@ -218,8 +217,7 @@ public class AgendaVoteTransfers {
     }
 
     public void removeDocument(UUID item, UUID document) {
-        jdbc.sql(
-                        """
+        jdbc.sql("""
                         UPDATE council_item SET papers = (SELECT coalesce(jsonb_agg(p ORDER BY n), '[]')::text
                           FROM jsonb_array_elements(papers::jsonb) WITH ORDINALITY AS all_papers (p, n) WHERE p->>'href' NOT LIKE ?)
                         WHERE id = ?

@@ -25,8 +25,7 @@ import org.springframework.stereotype.Component;
 class PostponedVotes {
 
     /** Copies the ballots of members who still vote for the same seat; secret ballots were destroyed unread. */
-    private static final String KEEP =
-            """
+    private static final String KEEP = """
             INSERT INTO council_ballot (round, seat, person, vote, grounds, conditions, chosen, steps, way, cast_at, changed_at)
             SELECT s.round, b.seat, b.person, b.vote, b.grounds, b.conditions, b.chosen, b.steps, b.way, b.cast_at,
               b.changed_at
@@ -39,8 +38,7 @@ class PostponedVotes {
             """;
 
     /** Copies the phone votes without an objection, of members who still hold the seat. */
-    private static final String KEEP_PHONED =
-            """
+    private static final String KEEP_PHONED = """
             INSERT INTO council_phoned_vote (round, seat, person, vote, grounds, steps, written_by, at)
             SELECT s.round, p.seat, p.person, p.vote, p.grounds, p.steps, p.written_by, p.at
             FROM council_phoned_vote p JOIN council_round r ON r.id = p.round
@@ -94,8 +92,7 @@ class PostponedVotes {
 
     /** Returns those of the matters whose written vote waits for that session. */
     List<UUID> waitingFor(UUID session, Collection<UUID> items) {
-        return jdbc.sql(
-                        """
+        return jdbc.sql("""
                         SELECT item FROM council_round
                         WHERE put_off_to = ? AND item = ANY (?) AND status = 'HELD' AND resumed_at IS NULL
                         """)

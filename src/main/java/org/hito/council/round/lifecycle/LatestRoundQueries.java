@@ -32,13 +32,16 @@ public class LatestRoundQueries {
         /** The people who may vote, by seat. */
         public Map<UUID, List<UUID>> voters() {
             return roll.stream()
-                    .collect(Collectors.toMap(SeatVoters::seat, it -> Stream.of(it.holder(), it.substitute())
-                            .flatMap(Stream::ofNullable)
-                            .toList()));
+                    .collect(Collectors.toMap(
+                            SeatVoters::seat,
+                            it -> Stream.of(it.holder(), it.substitute())
+                                    .flatMap(Stream::ofNullable)
+                                    .toList()));
         }
     }
 
-    public record SeatVoters(UUID seat, @Nullable UUID holder, @Nullable UUID substitute) {}
+    public record SeatVoters(
+            UUID seat, @Nullable UUID holder, @Nullable UUID substitute) {}
 
     private static final Rows<RoundScope> BELONGING = Rows.of(RoundScope.class);
 
@@ -91,16 +94,12 @@ public class LatestRoundQueries {
     }
 
     public RoundScope scope(UUID item) {
-        return jdbc.sql(
-                        """
+        return jdbc.sql("""
                         SELECT i.body, i.initiative, i.project, r.deadline, (
                           SELECT coalesce(json_agg(json_build_object('seat', s.seat, 'holder', s.holder, 'substitute', s.substitute)), '[]')
                           FROM council_round_seat s WHERE s.round = r.id) AS roll
                         FROM council_item i JOIN council_round r ON r.item = i.id
                         WHERE i.id = ? ORDER BY r.number DESC LIMIT 1
-                        """)
-                .param(item)
-                .query(BELONGING)
-                .single();
+                        """).param(item).query(BELONGING).single();
     }
 }

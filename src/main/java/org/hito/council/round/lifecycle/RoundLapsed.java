@@ -9,4 +9,8 @@ import org.jspecify.annotations.Nullable;
  * transaction that ends the vote.
  */
 public record RoundLapsed(
-        UUID round, UUID item, @Nullable UUID initiative, @Nullable Phase phase, boolean nobodyLeft) {}
+        UUID round,
+        UUID item,
+        @Nullable UUID initiative,
+        @Nullable Phase phase,
+        boolean nobodyLeft) {}

@@ -53,8 +53,7 @@ public class EarlierSubmissions {
     private Optional<Round> refusedWithSameTitle(Item item) {
         String title = titles.say(item.title());
         return jdbc
-                .sql(
-                        """
+                .sql("""
                         SELECT r.id AS round, i.title FROM council_item i JOIN council_round r ON r.item = i.id
                         WHERE i.body = :body AND i.kind = :kind AND i.initiative IS NOT DISTINCT FROM CAST(:initiative AS uuid)
                           AND i.id <> :item AND r.status = 'CLOSED' AND r.closed_at <= :submitted

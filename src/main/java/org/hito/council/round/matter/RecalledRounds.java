@@ -47,17 +47,13 @@ public class RecalledRounds {
      * @param sinceLapse whether only the rounds after the last one that lapsed count
      */
     public boolean hasBegun(UUID item, boolean sinceLapse) {
-        return jdbc.sql(
-                        """
+        return jdbc.sql("""
                         SELECT EXISTS (SELECT 1 FROM council_round r WHERE r.item = ?
                           AND NOT (? AND EXISTS (SELECT 1 FROM council_round l WHERE l.item = r.item AND l.number >= r.number AND l.status = 'LAPSED'))
                           AND (r.in_session
                           OR EXISTS (SELECT 1 FROM council_ballot b WHERE b.round = r.id)
                           OR EXISTS (SELECT 1 FROM council_phoned_vote p WHERE p.round = r.id AND p.objection IS NULL)))
-                        """)
-                .params(item, sinceLapse)
-                .query(Boolean.class)
-                .single();
+                        """).params(item, sinceLapse).query(Boolean.class).single();
     }
 
     /** Withdraws a locked round that is open or adjourned. The work then goes back to the team. */

@@ -21,8 +21,7 @@ public class StalledVotes {
     public record StalledVote(UUID initiative, UUID round, String title, int lapses, Instant since) {}
 
     /** A session without a quorum leaves its round HELD. A latest round that is LAPSED waits for the task of calling it again. */
-    private static final String STALLED =
-            """
+    private static final String STALLED = """
             SELECT i.initiative, r.id AS round, i.title, lapsed.lapses, coalesce(lapsed.since, r.closed_at) AS since
             FROM council_item i JOIN council_round r ON r.item = i.id
             CROSS JOIN LATERAL (

@@ -26,16 +26,14 @@ public class UndecidedItems {
             @Nullable UUID round,
             @Nullable Instant deadline) {}
 
-    private static final String UNDECIDED =
-            """
+    private static final String UNDECIDED = """
             SELECT i.initiative, i.title, b.name AS body, i.submitted_at, r.id AS round,
                    CASE WHEN r.status = 'OPEN' AND NOT r.in_session THEN r.deadline END AS deadline
             FROM council_item i JOIN council_body b ON b.id = i.body
             LEFT JOIN LATERAL (SELECT * FROM council_round WHERE item = i.id ORDER BY number DESC LIMIT 1) r ON true
             WHERE i.initiative = ANY (:initiatives) AND i.hearing IS NULL
               AND (r.id IS NULL OR r.status = 'OPEN' OR r.status = 'HELD' AND r.resumed_at IS NULL) AND
-            """
-                    + ItemVisibilitySql.visibleCondition("r.id", "");
+            """ + ItemVisibilitySql.visibleCondition("r.id", "");
 
     private final JdbcClient jdbc;
     private final ItemVisibilitySql visibility;

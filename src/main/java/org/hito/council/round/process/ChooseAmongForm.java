@@ -11,7 +11,10 @@ import org.jspecify.annotations.Nullable;
  *
  * @param places how many options may be marked; display only
  */
-public record ChooseAmongForm(@Nullable Integer places, @Nullable String option, @Nullable List<String> chosen) {
+public record ChooseAmongForm(
+        @Nullable Integer places,
+        @Nullable String option,
+        @Nullable List<String> chosen) {
 
     /** The option value of a blank vote. */
     public static final String BLANK = "0";

@@ -44,10 +44,7 @@ class ObjectionRecords implements RecordDeclaration {
                 List.of("round", "seat"),
                 List.of("objection", "objectedAt", Comparison.AUTHOR),
                 Comparison.Match.EACH,
-                rows.of(
-                        "/rounds/{id}",
-                        "round",
-                        """
+                rows.of("/rounds/{id}", "round", """
                         SELECT o.round, o.seat, o.grounds AS objection, o.at AS "objectedAt", o.person AS actor, i.initiative, i.body
                         FROM council_objection o JOIN council_round r ON r.id = o.round JOIN council_item i ON i.id = r.item
                         WHERE o.late

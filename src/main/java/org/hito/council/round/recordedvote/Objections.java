@@ -86,8 +86,7 @@ public class Objections {
     }
 
     private void insert(UUID round, Objection it) {
-        jdbc.sql(
-                        """
+        jdbc.sql("""
                         INSERT INTO council_objection (id, round, seat, person, grounds, at, late, hand)
                         VALUES (?, ?, ?, ?, ?, ?, ?,
                           (SELECT concat(vote, chosen) FROM council_ballot WHERE round = ? AND seat = ? AND way = 'HAND'))

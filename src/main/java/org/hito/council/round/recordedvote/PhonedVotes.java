@@ -93,8 +93,7 @@ public class PhonedVotes {
 
     /** Replaces any earlier phone vote of that seat. The caller has checked that nobody objected to it. */
     public void put(UUID round, PhonedVote vote) {
-        jdbc.sql(
-                        """
+        jdbc.sql("""
                         INSERT INTO council_phoned_vote (round, seat, person, vote, grounds, steps, written_by, at, replaces_earlier)
                         VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?)
                         ON CONFLICT (round, seat) DO UPDATE SET person = EXCLUDED.person, vote = EXCLUDED.vote,

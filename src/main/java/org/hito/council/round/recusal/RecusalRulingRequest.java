@@ -14,7 +14,9 @@ import org.jspecify.annotations.Nullable;
  */
 @Schema(name = "SentRuling")
 public record RecusalRulingRequest(
-        @Schema(allowableValues = {"UPHELD", "DISMISSED"}) @Nullable String ruling,
+        @Schema(allowableValues = {"UPHELD", "DISMISSED"}) @Nullable
+        String ruling,
+
         @Nullable String grounds,
         @JsonAnySetter @Schema(hidden = true) @Nullable Map<String, @Nullable Object> others)
         implements ExtraKeys {

@@ -47,8 +47,7 @@ class RollRecords implements RecordDeclaration {
             CouncilAuditEvents.RECUSAL_UPHELD,
             RecusalKind.CLAIMED);
 
-    private static final String OF_ROUND =
-            """
+    private static final String OF_ROUND = """
             FROM council_round r JOIN council_item i ON i.id = r.item LEFT JOIN council_round f ON f.item = r.item AND f.number = r.number - 1
             """;
 
@@ -56,8 +55,7 @@ class RollRecords implements RecordDeclaration {
      * True if a seat was already recused when the round began. A resumed written vote has the opening time of the previous
      * round, but really began when that round was resumed.
      */
-    private static final String FROM_THE_START =
-            """
+    private static final String FROM_THE_START = """
             coalesce(s.recused_at < greatest(r.opened_at, f.resumed_at)
               OR s.recused_at = greatest(r.opened_at, f.resumed_at) AND s.recusal = 'OWN_ITEM', true)
             """;
@@ -94,14 +92,12 @@ class RollRecords implements RecordDeclaration {
                         List.of(ROUND),
                         List.of(ROLL),
                         Match.LAST,
-                        ofRound(
-                                """
+                        ofRound("""
                                 SELECT r.id AS round, i.initiative, i.body, coalesce(jsonb_object_agg(s.seat, jsonb_build_object('institution',
                                     s.institution, 'position', s.position, 'holder', coalesce(s.first_holder, s.holder), 'interested', s.interested, 'recusal',
                                     CASE WHEN %s THEN s.recusal END)) FILTER (WHERE s.seat IS NOT NULL), '{}') AS "roll:json"
                                 %s LEFT JOIN council_round_seat s ON s.round = r.id GROUP BY r.id, i.initiative, i.body
-                                """
-                                        .formatted(FROM_THE_START, OF_ROUND)),
+                                """.formatted(FROM_THE_START, OF_ROUND)),
                         (event, roll) -> frozen(roll)),
                 new Comparison(
                                 ROLL,
@@ -109,8 +105,7 @@ class RollRecords implements RecordDeclaration {
                                 List.of(ROUND),
                                 List.of("sectors"),
                                 Match.COPY,
-                                ofRound(
-                                        """
+                                ofRound("""
                                         SELECT r.id AS round, i.initiative, i.body, (SELECT coalesce(jsonb_agg(s.sector ORDER BY s.seat::text COLLATE "C"), '[]')
                                           FROM council_round_seat s WHERE s.round = r.id) AS "sectors:json"
                                         FROM council_round r JOIN council_item i ON i.id = r.item
@@ -122,8 +117,7 @@ class RollRecords implements RecordDeclaration {
                         List.of(ROUND),
                         List.of(ATTENDING),
                         Match.COPY,
-                        ofRound(
-                                """
+                        ofRound("""
                                 SELECT r.id AS round, i.initiative, i.body, (SELECT jsonb_agg(s.institution ORDER BY s.institution COLLATE "C")
                                   FROM council_round_seat s WHERE s.round = r.id AND s.attending) AS "attending:json"
                                 FROM council_round r JOIN council_item i ON i.id = r.item
@@ -135,8 +129,7 @@ class RollRecords implements RecordDeclaration {
                         List.of(ROUND, SEAT),
                         List.of("holder", "vacated"),
                         Match.LAST,
-                        ofRound(
-                                """
+                        ofRound("""
                                 SELECT s.round, s.seat, s.holder, s.vacated, i.initiative, i.body
                                 FROM council_round_seat s JOIN council_round r ON r.id = s.round JOIN council_item i ON i.id = r.item
                                 WHERE s.first_holder IS NOT NULL OR s.vacated
@@ -148,8 +141,7 @@ class RollRecords implements RecordDeclaration {
                                 List.of(ROUND),
                                 List.of(SUBSTITUTES),
                                 Match.COPY,
-                                ofRound(
-                                        """
+                                ofRound("""
                                         SELECT r.id AS round, i.initiative, i.body, (SELECT coalesce(jsonb_agg(s.seat || ' ' || s.substitute
                                             ORDER BY s.seat::text COLLATE "C"), '[]')
                                           FROM council_round_seat s WHERE s.round = r.id AND s.substitute IS NOT NULL) AS "seatSubstitutes:json"
@@ -162,12 +154,10 @@ class RollRecords implements RecordDeclaration {
                                 List.of(ROUND, SEAT),
                                 List.of(STATUS, GROUNDS, "recusedAt"),
                                 Match.LAST,
-                                ofRound(
-                                        """
+                                ofRound("""
                                         SELECT s.round, s.seat, s.recusal AS status, s.grounds, s.recused_at AS "recusedAt", i.initiative, i.body
                                         %s JOIN council_round_seat s ON s.round = r.id WHERE s.recusal IS NOT NULL AND NOT %s
-                                        """
-                                                .formatted(OF_ROUND, FROM_THE_START)),
+                                        """.formatted(OF_ROUND, FROM_THE_START)),
                                 new Recusals())
                         .since("recusedAt"),
                 new Comparison(
@@ -176,10 +166,7 @@ class RollRecords implements RecordDeclaration {
                         List.of("item", "holder", "number"),
                         List.of(GROUNDS, "recusedAt", "substitute"),
                         Match.LAST,
-                        rows.of(
-                                "/bodies/{id}",
-                                "body",
-                                """
+                        rows.of("/bodies/{id}", "body", """
                                 SELECT c.item, c.holder, c.after_round AS number, c.substitute, c.grounds, c.recused_at AS "recusedAt",
                                   i.initiative, i.body
                                 FROM council_conflict c JOIN council_item i ON i.id = c.item
@@ -191,8 +178,7 @@ class RollRecords implements RecordDeclaration {
                         List.of(ROUND, SEAT),
                         List.of(GROUNDS, "recusedAt"),
                         Match.COPY,
-                        ofRound(
-                                """
+                        ofRound("""
                                 SELECT s.round, s.seat, s.grounds, s.recused_at AS "recusedAt", i.initiative, i.body
                                 FROM council_round_seat s JOIN council_round r ON r.id = s.round JOIN council_item i ON i.id = r.item
                                 WHERE s.recusal IS NULL

@@ -38,8 +38,7 @@ public class SealedVotes {
         Idempotency.inputIsSecret();
         BallotCipher ballotCipher = keys.of(round).orElseGet(() -> begin(round));
         String handle = ballotCipher.handle(seat);
-        jdbc.sql(
-                        """
+        jdbc.sql("""
                         INSERT INTO council_sealed_vote (handle, round, content) VALUES (?, ?, ?)
                         ON CONFLICT (handle) DO UPDATE SET content = EXCLUDED.content
                         """)
@@ -64,9 +63,10 @@ public class SealedVotes {
 
     /** Removes the ballot of a seat that no longer votes. */
     public void remove(UUID round, UUID seat) {
-        keys.of(round).ifPresent(ballotCipher -> jdbc.sql("DELETE FROM council_sealed_vote WHERE handle = ?")
-                .param(ballotCipher.handle(seat))
-                .update());
+        keys.of(round)
+                .ifPresent(ballotCipher -> jdbc.sql("DELETE FROM council_sealed_vote WHERE handle = ?")
+                        .param(ballotCipher.handle(seat))
+                        .update());
     }
 
     /** Returns all ballots that can be decrypted, in random order. */

@@ -14,7 +14,11 @@ import org.jspecify.annotations.Nullable;
 public record RoundLinks(boolean opensInitiative, Set<UUID> openableRounds, List<Document> documents) {
 
     /** @param obstacle the message key of the reason why the reader cannot open it, or null */
-    public record Document(String name, String href, String sha256, @Nullable String obstacle) {}
+    public record Document(
+            String name,
+            String href,
+            String sha256,
+            @Nullable String obstacle) {}
 
     public boolean opensRound(UUID round) {
         return openableRounds.contains(round);

@@ -216,7 +216,10 @@ public record RoundView(
      * @param chosen names of the marked options, for a choice
      */
     public record SecretVoteView(
-            Vote vote, @Nullable String grounds, List<Condition> conditions, @Nullable List<String> chosen) {}
+            Vote vote,
+            @Nullable String grounds,
+            List<Condition> conditions,
+            @Nullable List<String> chosen) {}
 
     /**
      * The current or final count. The rule may hide the votes until the closing.
@@ -242,7 +245,11 @@ public record RoundView(
      * @param chairFrom the winner's first day as chair of the body, or null
      */
     public record ChoiceView(
-            List<OptionView> options, int places, WinningRule by, TieBreak tie, @Nullable LocalDate chairFrom) {}
+            List<OptionView> options,
+            int places,
+            WinningRule by,
+            TieBreak tie,
+            @Nullable LocalDate chairFrom) {}
 
     /**
      * @param votes null while the count is hidden

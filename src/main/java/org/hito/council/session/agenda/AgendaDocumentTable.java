@@ -70,8 +70,7 @@ public class AgendaDocumentTable {
     }
 
     private void insert(AgendaDocument document, SqlBinaryValue content) {
-        jdbc.sql(
-                        """
+        jdbc.sql("""
                         INSERT INTO council_agenda_paper (id, item, name, media_type, size, sha256, content, added_by, added_at)
                         VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?)
                         """)

@@ -11,7 +11,10 @@ import org.jspecify.annotations.Nullable;
  * @param secret null if the page does not offer secret votes
  */
 public record AgendaRowInput(
-        int number, @Nullable String presenter, @Nullable String minutes, @Nullable Boolean secret) {
+        int number,
+        @Nullable String presenter,
+        @Nullable String minutes,
+        @Nullable Boolean secret) {
 
     /** The rows in the order of the page. */
     public static List<AgendaRowInput> all(Target target) {

@@ -56,7 +56,10 @@ public class ArrangeAgenda
 
     /** @param secret null leaves the kind of vote unchanged */
     private record Wanted(
-            int number, @Nullable String presenter, @Nullable Integer minutes, @Nullable Boolean secret) {}
+            int number,
+            @Nullable String presenter,
+            @Nullable Integer minutes,
+            @Nullable Boolean secret) {}
 
     private final SessionWriter writer;
     private final SessionAuditWriter auditLog;

@@ -45,8 +45,7 @@ public class DefaultAgendas {
 
     @Transactional(propagation = Propagation.MANDATORY)
     public void save(UUID body, AgendaTemplate agenda) {
-        jdbc.sql(
-                        """
+        jdbc.sql("""
                         INSERT INTO council_usual_agenda (body, points, any_other) VALUES (?, ?, ?)
                         ON CONFLICT (body) DO UPDATE SET points = EXCLUDED.points, any_other = EXCLUDED.any_other
                         """)

@@ -16,5 +16,10 @@ public interface EarlierActionItems {
      * @param state OPEN, LATE, DONE or NOT_DONE
      * @param told the assignee's report, or null
      */
-    record AgreedLine(String text, String who, LocalDate until, String state, @Nullable String told) {}
+    record AgreedLine(
+            String text,
+            String who,
+            LocalDate until,
+            String state,
+            @Nullable String told) {}
 }

@@ -74,8 +74,7 @@ public class NamedAgendas {
     /** Saves the agenda, replacing one with the same name. */
     @Transactional(propagation = Propagation.MANDATORY)
     public void save(UUID body, String name, AgendaTemplate agenda) {
-        jdbc.sql(
-                        """
+        jdbc.sql("""
                         INSERT INTO council_named_agenda (id, body, name, points, any_other) VALUES (?, ?, ?, ?, ?)
                         ON CONFLICT (body, name) DO UPDATE SET points = EXCLUDED.points, any_other = EXCLUDED.any_other
                         """)

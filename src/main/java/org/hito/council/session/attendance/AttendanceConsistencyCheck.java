@@ -21,13 +21,17 @@ public final class AttendanceConsistencyCheck {
     /** Updates who was present at the count in this copy of the round. The stored round does not change. */
     public static void recount(Round round, List<SessionSeat> seats) {
         Instant counted = Objects.requireNonNullElse(round.end().at(), round.openedAt());
-        PresenceQuorum.recount(round, rolled -> seats.stream()
-                .filter(it -> it.seat().equals(rolled.seat()))
-                .flatMap(it -> it.attendancePeriods().stream())
-                .filter(it -> it.covers(counted))
-                // A person who arrived or left at the exact moment of the count stays as recorded.
-                .anyMatch(it -> rolled.attending()
-                        || (rolled.isOf(it.person()) && it.from().isBefore(counted) && !counted.equals(it.until()))));
+        PresenceQuorum.recount(
+                round,
+                rolled -> seats.stream()
+                        .filter(it -> it.seat().equals(rolled.seat()))
+                        .flatMap(it -> it.attendancePeriods().stream())
+                        .filter(it -> it.covers(counted))
+                        // A person who arrived or left at the exact moment of the count stays as recorded.
+                        .anyMatch(it -> rolled.attending()
+                                || (rolled.isOf(it.person())
+                                        && it.from().isBefore(counted)
+                                        && !counted.equals(it.until()))));
     }
 
     /**

@@ -28,15 +28,11 @@ public class GuestsAndApologies {
 
     /** In the order in which they were invited. */
     public List<Guest> guests(UUID session) {
-        return jdbc.sql(
-                        """
+        return jdbc.sql("""
                         SELECT g.id, g.number, p.item, g.name FROM council_session_guest g
                         JOIN council_session_point p ON p.session = g.session AND p.number = g.number
                         WHERE g.session = ? ORDER BY g.added_at, g.id
-                        """)
-                .param(session)
-                .query(GUEST)
-                .list();
+                        """).param(session).query(GUEST).list();
     }
 
     public List<Apology> apologies(UUID session) {
@@ -62,8 +58,7 @@ public class GuestsAndApologies {
 
     @Transactional(propagation = Propagation.MANDATORY)
     public void excuse(UUID session, Apology apology) {
-        jdbc.sql(
-                        """
+        jdbc.sql("""
                         INSERT INTO council_session_apology (session, seat, person, grounds, at) VALUES (?, ?, ?, ?, ?)
                         ON CONFLICT (session, seat) DO UPDATE SET person = EXCLUDED.person, grounds = EXCLUDED.grounds
                         """)
@@ -85,8 +80,7 @@ public class GuestsAndApologies {
 
     /** Apologies are personal: they do not excuse the next holder of the seat. */
     void dropApologiesOfFormerHolders(UUID body, List<Seat> seats) {
-        jdbc.sql(
-                        """
+        jdbc.sql("""
                         DELETE FROM council_session_apology a USING council_session s
                         WHERE s.id = a.session AND s.body = ? AND s.status IN ('CONVENED', 'OPEN')
                           AND a.seat || ' ' || a.person <> ALL (?)

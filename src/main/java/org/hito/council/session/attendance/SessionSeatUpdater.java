@@ -94,8 +94,11 @@ class SessionSeatUpdater {
     /** Catches the changes that publish no event, such as the end of a substitute's term. */
     @OnTheHour
     void updateAll() {
-        items.forEach("session-seats", table.bodiesInSession(), it -> new JobItem(it, null), it -> table.lockOpenOf(it)
-                .forEach(this::follow));
+        items.forEach(
+                "session-seats",
+                table.bodiesInSession(),
+                it -> new JobItem(it, null),
+                it -> table.lockOpenOf(it).forEach(this::follow));
     }
 
     private void replaceOfficer(UUID person) {

@@ -161,12 +161,11 @@ public class TakeAttendance {
     }
 
     private static void requirePossible(SessionSeat seat, AttendanceMode mode) {
-        boolean possible =
-                switch (mode) {
-                    case ABSENT -> true;
-                    case SUBSTITUTE -> seat.substitute() != null;
-                    case IN_PERSON, REMOTE -> seat.holder() != null;
-                };
+        boolean possible = switch (mode) {
+            case ABSENT -> true;
+            case SUBSTITUTE -> seat.substitute() != null;
+            case IN_PERSON, REMOTE -> seat.holder() != null;
+        };
         if (!possible) {
             throw new StateConflict("problem.cannot-attend." + mode, seat.institution());
         }

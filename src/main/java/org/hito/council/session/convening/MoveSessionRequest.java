@@ -21,7 +21,10 @@ public record MoveSessionRequest(
         @Nullable String date,
         @Nullable String time,
         @Nullable String place,
-        @Schema(allowableValues = {"IN_PERSON", "REMOTE", "MIXED"}) @Nullable String mode,
+
+        @Schema(allowableValues = {"IN_PERSON", "REMOTE", "MIXED"}) @Nullable
+        String mode,
+
         @Nullable String grounds,
         @JsonAnySetter @Schema(hidden = true) @Nullable Map<String, @Nullable Object> others)
         implements ExtraKeys {}

@@ -25,7 +25,11 @@ import org.jspecify.annotations.Nullable;
  * @param after the same seat, corrected
  * @param replacement who held the office instead, or null if nobody was named
  */
-public record OfficerCorrection(Session session, SessionSeat before, SessionSeat after, @Nullable UUID replacement) {
+public record OfficerCorrection(
+        Session session,
+        SessionSeat before,
+        SessionSeat after,
+        @Nullable UUID replacement) {
 
     public Officers apply() {
         return new Officers(session.officers().terms().stream()

@@ -74,8 +74,7 @@ public class PointStatusListener {
     @EventListener
     @Transactional(propagation = Propagation.MANDATORY)
     public void on(InitiativeClosed event) {
-        jdbc.sql(
-                        """
+        jdbc.sql("""
                         SELECT p.item FROM council_session_point p JOIN council_item i ON i.id = p.item
                           LEFT JOIN council_round r ON r.id = p.round
                         WHERE i.initiative = ? AND p.status = 'OPEN' AND r.status IS DISTINCT FROM 'CLOSED'

@@ -230,10 +230,12 @@ public class ConveneSessionCommand
     /** Prefills the saved agenda's items, except those still pending from the last session. */
     private static void propose(AgendaTemplate agenda, List<Titled> waiting, ObjectNode data) {
         ArrayNode others = data.putArray("others");
-        agenda.points().forEach(point -> Optional.of(point)
-                .filter(it -> waiting.stream()
-                        .noneMatch(item -> item.title().equals(it.path("title").asString(""))))
-                .ifPresent(others::add));
+        agenda.points()
+                .forEach(point -> Optional.of(point)
+                        .filter(it -> waiting.stream()
+                                .noneMatch(item ->
+                                        item.title().equals(it.path("title").asString(""))))
+                        .ifPresent(others::add));
         if (others.isEmpty()) {
             data.remove("others");
         }

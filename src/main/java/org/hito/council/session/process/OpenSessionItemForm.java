@@ -8,7 +8,11 @@ import org.jspecify.annotations.Nullable;
  * @param point its number
  * @param then what happens to an item that is left out
  */
-public record OpenSessionItemForm(String point, Decision decision, @Nullable String grounds, @Nullable Then then) {
+public record OpenSessionItemForm(
+        String point,
+        Decision decision,
+        @Nullable String grounds,
+        @Nullable Then then) {
 
     public enum Decision {
         OPEN,

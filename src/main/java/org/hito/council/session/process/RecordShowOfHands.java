@@ -278,10 +278,11 @@ public class RecordShowOfHands implements InputCommand<PointContext, FormDataReq
         if (ballot.grounds() != null) {
             row.put("grounds", ballot.grounds());
         }
-        ballot.conditions().forEach(it -> row.withArrayProperty("conditions")
-                .addObject()
-                .put("text", it.text())
-                .put("due", it.due().toString()));
+        ballot.conditions()
+                .forEach(it -> row.withArrayProperty("conditions")
+                        .addObject()
+                        .put("text", it.text())
+                        .put("due", it.due().toString()));
         ballot.steps().forEach(it -> row.withArrayProperty(BallotSteps.KEY).add(it));
     }
 

@@ -65,26 +65,18 @@ class ObsoleteAgendaItemRemover {
     @Order(ListenerOrder.CLEAR_AGENDAS)
     void on(InitiativeClosed event) {
         // Two initiatives that close at once must lock their common sessions in the same order.
-        jdbc.sql(
-                        """
+        jdbc.sql("""
                         SELECT id FROM council_session WHERE id IN (
                             SELECT p.session FROM council_session_point p JOIN council_item i ON i.id = p.item
                             WHERE i.initiative = ? AND p.status = 'WAITING')
                         ORDER BY id FOR UPDATE
-                        """)
-                .param(event.initiative())
-                .query(row -> {});
-        jdbc.sql(
-                        """
+                        """).param(event.initiative()).query(row -> {});
+        jdbc.sql("""
                         SELECT id FROM council_item i
                         WHERE initiative = ?
                           AND (EXISTS (SELECT FROM council_session_point p WHERE p.item = i.id AND p.status = 'WAITING')
                             OR EXISTS (SELECT FROM council_agenda_proposal p WHERE p.item = i.id))
                         ORDER BY id
-                        """)
-                .param(event.initiative())
-                .query(UUID.class)
-                .list()
-                .forEach(this::removeWithdrawn);
+                        """).param(event.initiative()).query(UUID.class).list().forEach(this::removeWithdrawn);
     }
 }

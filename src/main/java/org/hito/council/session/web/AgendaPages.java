@@ -44,7 +44,11 @@ class AgendaPages {
     private static final String PAGE = "council/session-agenda";
 
     /** An agenda item with the user's input for it. */
-    record Row(SessionView.PointView point, @Nullable String presenter, @Nullable String minutes, boolean secret) {}
+    record Row(
+            SessionView.PointView point,
+            @Nullable String presenter,
+            @Nullable String minutes,
+            boolean secret) {}
 
     private final SessionAccess access;
     private final SessionViews views;

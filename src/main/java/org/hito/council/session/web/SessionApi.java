@@ -35,7 +35,8 @@ class SessionApi {
 
     /** The form of a command, with its initial data. */
     @Schema(name = "FormOfAct")
-    record CommandFormView(@Schema(implementation = FormDefinition.class) ObjectNode schema, ObjectNode data) {
+    record CommandFormView(
+            @Schema(implementation = FormDefinition.class) ObjectNode schema, ObjectNode data) {
 
         static CommandFormView of(FormSchema schema, ObjectNode data) {
             return new CommandFormView(schema.json(), data);

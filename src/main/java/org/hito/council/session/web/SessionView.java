@@ -75,7 +75,11 @@ public record SessionView(
 
     /** @param until null while the person holds the office, and if they held it to the end */
     public record OfficerView(
-            Office office, Who who, boolean acting, OffsetDateTime from, @Nullable OffsetDateTime until) {}
+            Office office,
+            Who who,
+            boolean acting,
+            OffsetDateTime from,
+            @Nullable OffsetDateTime until) {}
 
     /**
      * @param holder who holds the seat, or null for a vacant one
@@ -109,7 +113,11 @@ public record SessionView(
      *
      * @param until null if they stayed to the end
      */
-    public record StayView(Who who, AttendanceChoice mode, OffsetDateTime from, @Nullable OffsetDateTime until) {}
+    public record StayView(
+            Who who,
+            AttendanceChoice mode,
+            OffsetDateTime from,
+            @Nullable OffsetDateTime until) {}
 
     /**
      * An agenda item.
@@ -225,7 +233,10 @@ public record SessionView(
             @Nullable String name,
             @Nullable Vote vote,
             @Nullable String option,
-            @Schema(description = "The reasons that were recorded in the reader's own name") @Nullable String grounds,
+
+            @Schema(description = "The reasons that were recorded in the reader's own name") @Nullable
+            String grounds,
+
             String recordedBy,
             OffsetDateTime at,
             @Nullable String objection,
@@ -236,7 +247,11 @@ public record SessionView(
      * @param by who typed it
      * @param member whose statement it is, if the chair or the secretary typed it for them; otherwise null
      */
-    public record RemarkView(Who by, OffsetDateTime at, String text, @Nullable Who member) {}
+    public record RemarkView(
+            Who by,
+            OffsetDateTime at,
+            String text,
+            @Nullable Who member) {}
 
     public boolean may(String act) {
         return AsOfTime.read() == null && may.contains(act);

@@ -33,11 +33,12 @@ class CorrectionApi {
             @Schema(implementation = FormDefinition.class) ObjectNode schema,
             ObjectNode data,
             @Schema(description = ListIds.DESCRIPTION) Map<String, List<String>> rowIds,
+
             @Schema(
-                            description =
-                                    "The answers after following their changed sources, as far as nobody edited them; else null")
-                    @Nullable
-                    ObjectNode offered) {}
+                    description =
+                            "The answers after following their changed sources, as far as nobody edited them; else null")
+            @Nullable
+            ObjectNode offered) {}
 
     record CorrectionResult(boolean corrected) {}
 

@@ -7,7 +7,14 @@ import org.jspecify.annotations.Nullable;
  * The form in which the director answers the council's remarks on a milestone that was sent back, and chooses the steps
  * to redo.
  */
-record AnswerRemarksForm(List<Row> remarks, @Nullable List<String> reopen, @Nullable String approach) {
+record AnswerRemarksForm(
+        List<Row> remarks,
+        @Nullable List<String> reopen,
+        @Nullable String approach) {
 
-    record Row(@Nullable Integer number, @Nullable String from, @Nullable String remark, String answer) {}
+    record Row(
+            @Nullable Integer number,
+            @Nullable String from,
+            @Nullable String remark,
+            String answer) {}
 }

@@ -38,8 +38,9 @@ class CompileDossierDelegate implements JavaDelegate {
         ExecutionEntity caller = execution.getProcessInstance().getSuperExecution();
         return caller == null
                 || (execution.isProcessInstanceExecution()
-                        && leadsOnlyTo(execution.getActivity(), it -> it.getOutgoingTransitions()
-                                .isEmpty())
+                        && leadsOnlyTo(
+                                execution.getActivity(),
+                                it -> it.getOutgoingTransitions().isEmpty())
                         && leadsOnlyTo(caller.getActivity(), DeferredSubmission::opensVote));
     }
 

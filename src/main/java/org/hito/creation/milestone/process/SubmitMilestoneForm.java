@@ -14,5 +14,9 @@ record SubmitMilestoneForm(
 
     record Point(String point) {}
 
-    record Risk(String risk, @Nullable String likelihood, @Nullable String impact, @Nullable String response) {}
+    record Risk(
+            String risk,
+            @Nullable String likelihood,
+            @Nullable String impact,
+            @Nullable String response) {}
 }

@@ -18,5 +18,8 @@ record RecordLaunchForm(
         @Nullable List<String> evidence) {
 
     record Coverage(
-            String outlet, @Nullable String kind, @Nullable LocalDate publishedOn, @Nullable String reference) {}
+            String outlet,
+            @Nullable String kind,
+            @Nullable LocalDate publishedOn,
+            @Nullable String reference) {}
 }

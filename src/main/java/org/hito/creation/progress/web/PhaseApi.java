@@ -48,15 +48,20 @@ class PhaseApi {
             String form,
             String title,
             StepState state,
-            @Schema(description = "Whether a first round can skip it, so that it is not counted") boolean ifNeeded,
+
+            @Schema(description = "Whether a first round can skip it, so that it is not counted")
+            boolean ifNeeded,
+
             @Schema(description = "The username of whoever has claimed or completed it, or else was given it") @Nullable
-                    String responsible,
+            String responsible,
+
             @Nullable LocalDate target,
             List<String> remarks,
+
             @Schema(
-                            description =
-                                    "The forms or records that have changed since this completed step took rows or values from them")
-                    List<String> changedSources) {
+                    description =
+                            "The forms or records that have changed since this completed step took rows or values from them")
+            List<String> changedSources) {
 
         static StepJson of(StepRow row) {
             PhaseStep step = row.step();
@@ -79,7 +84,10 @@ class PhaseApi {
     @Schema(name = "MilestoneRequirement")
     record CheckJson(
             String text,
-            @Schema(description = "What was counted, such as \"0 of 9 advisers named\"") List<String> figures,
+
+            @Schema(description = "What was counted, such as \"0 of 9 advisers named\"")
+            List<String> figures,
+
             Requirement.State state,
             @Nullable String step) {}
 

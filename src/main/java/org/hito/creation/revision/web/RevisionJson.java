@@ -15,16 +15,27 @@ record RevisionJson(
         UUID initiative,
         int number,
         RevisionStatus status,
+
         @Schema(description = "Its steps, as the routes below /steps name them; empty for the council and advisers")
-                List<String> steps,
+        List<String> steps,
+
         Instant openedAt,
-        @Schema(description = "When it was approved, rejected or discarded") @Nullable Instant endedAt,
-        @Schema(description = "The last vote on it") @Nullable UUID round,
-        @Schema(description = "Those that the caller may read, oldest first") List<Submission> submissions,
+
+        @Schema(description = "When it was approved, rejected or discarded") @Nullable
+        Instant endedAt,
+
+        @Schema(description = "The last vote on it") @Nullable
+        UUID round,
+
+        @Schema(description = "Those that the caller may read, oldest first")
+        List<Submission> submissions,
+
         @Schema(description = "Identifies its drafts; only for the team, while it can be edited") @Nullable
-                String version,
+        String version,
+
         @Schema(description = "The saved draft of its reason; only for the director, while she can submit it") @Nullable
-                String draftGrounds,
+        String draftGrounds,
+
         List<String> may) {
 
     /** @param sha256 the hash of the frozen content */

@@ -21,5 +21,6 @@ record AssessInstitutionsForm(
             @Nullable String willingness,
             @Nullable String limits) {}
 
-    record Gap(String gap, @Nullable String filledBy, @Nullable LocalDate expectedBy) {}
+    record Gap(
+            String gap, @Nullable String filledBy, @Nullable LocalDate expectedBy) {}
 }

@@ -21,7 +21,10 @@ record DesignOrganisationForm(
         @Nullable String organisationReady,
         @Nullable List<String> organisationChart) {
 
-    record Seat(@Nullable String firm, @Nullable String holder, @Nullable String position) {}
+    record Seat(
+            @Nullable String firm,
+            @Nullable String holder,
+            @Nullable String position) {}
 
     record Group(String theme, @Nullable String members) {}
 }

@@ -24,5 +24,6 @@ record RecordCommitmentsForm(
             LocalDate until,
             @Nullable List<String> evidence) {}
 
-    record Bottleneck(String bottleneck, String reportedBy, @Nullable String area) {}
+    record Bottleneck(
+            String bottleneck, String reportedBy, @Nullable String area) {}
 }

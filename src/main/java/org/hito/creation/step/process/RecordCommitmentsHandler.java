@@ -64,9 +64,10 @@ class RecordCommitmentsHandler implements FormHandler<RecordCommitmentsForm> {
     @Override
     public Map<String, Object> submitted(TaskFacts task, RecordCommitmentsForm form, ListIds rowIds) {
         participants.apply(task, form, rowIds, rows -> {
-            stored.of(task, this).ifPresent(before -> money.permission(
-                            task.initiativeId(), formId(), promised(before), promised(form))
-                    .require());
+            stored.of(task, this)
+                    .ifPresent(
+                            before -> money.permission(task.initiativeId(), formId(), promised(before), promised(form))
+                                    .require());
             record(task.initiativeId(), form);
         });
         return Map.of();

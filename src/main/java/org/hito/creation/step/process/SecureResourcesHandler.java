@@ -55,9 +55,10 @@ class SecureResourcesHandler implements FormHandler<SecureResourcesForm> {
     @Override
     public Map<String, Object> submitted(TaskFacts task, SecureResourcesForm form, ListIds rowIds) {
         participants.apply(task, form, rowIds, rows -> {
-            stored.of(task, this).ifPresent(before -> money.permission(
-                            task.initiativeId(), formId(), promised(before), promised(form))
-                    .require());
+            stored.of(task, this)
+                    .ifPresent(
+                            before -> money.permission(task.initiativeId(), formId(), promised(before), promised(form))
+                                    .require());
             contributions.recordResources(
                     task.initiativeId(), form.yearlyBudget(), form.yearsCovered(), contributions(form, rowIds));
         });

@@ -11,11 +11,14 @@ import org.springframework.util.StringUtils;
 
 /** The query parameters that choose a report's period. The explicit schemas keep {@code null} out of their OpenAPI types. */
 record ReportPeriodParams(
-        @Parameter(schema = @Schema(type = "string")) @Nullable String period,
+        @Parameter(schema = @Schema(type = "string")) @Nullable
+        String period,
+
         @Parameter(schema = @Schema(type = "string", format = "date")) @DateTimeFormat(iso = ISO.DATE) @Nullable
-                LocalDate from,
+        LocalDate from,
+
         @Parameter(schema = @Schema(type = "string", format = "date")) @DateTimeFormat(iso = ISO.DATE) @Nullable
-                LocalDate to) {
+        LocalDate to) {
 
     ReportPeriod toPeriod(LocalDate today) {
         return ReportPeriod.of(period, from, to, today);

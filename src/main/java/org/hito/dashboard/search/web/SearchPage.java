@@ -29,10 +29,15 @@ class SearchPage {
 
     /** @param chosen the names of an election's winning options, or null */
     record DecisionJson(
-            UUID round, String title, RoundStatus status, @Nullable Outcome outcome, @Nullable List<String> chosen) {}
+            UUID round,
+            String title,
+            RoundStatus status,
+            @Nullable Outcome outcome,
+            @Nullable List<String> chosen) {}
 
     @Schema(name = "SearchResult")
-    record ResultJson(String type, UUID id, String title, @Nullable UUID initiative, String url) {}
+    record ResultJson(
+            String type, UUID id, String title, @Nullable UUID initiative, String url) {}
 
     @Schema(name = "FoundPage")
     record PageJson(String title, @Nullable UUID initiative, String url) {}

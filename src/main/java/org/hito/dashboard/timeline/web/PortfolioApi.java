@@ -54,7 +54,11 @@ class PortfolioApi {
      * @param due the deadline, or null
      */
     @Schema(name = "WaitingJson")
-    record PendingWorkJson(String what, List<String> who, Instant since, @Nullable Instant due) {}
+    record PendingWorkJson(
+            String what,
+            List<String> who,
+            Instant since,
+            @Nullable Instant due) {}
 
     /** @param next the time of the next session, or null if none is convened */
     record CouncilJson(UUID id, String name, @Nullable Instant next) {}

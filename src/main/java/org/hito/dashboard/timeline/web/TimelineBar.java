@@ -20,7 +20,8 @@ import org.jspecify.annotations.Nullable;
  * @param legs its phases
  * @param operating the span from the launch to today, or null if it is not operating
  */
-public record TimelineBar(Line line, List<Leg> legs, @Nullable Stretch operating) {
+public record TimelineBar(
+        Line line, List<Leg> legs, @Nullable Stretch operating) {
 
     public record Stretch(String from, String width) {}
 
@@ -32,7 +33,12 @@ public record TimelineBar(Line line, List<Leg> legs, @Nullable Stretch operating
      * @param look {@code done}, {@code now} or {@code next}
      */
     public record Leg(
-            Phase phase, String from, String width, @Nullable String end, @Nullable String planned, String look) {}
+            Phase phase,
+            String from,
+            String width,
+            @Nullable String end,
+            @Nullable String planned,
+            String look) {}
 
     /** Returns the planned positions of the milestones not yet reached. */
     public List<String> planned() {

@@ -44,10 +44,12 @@ final class ProvenanceColumns {
     void addTo(RecordList<LedgerEntry> list) {
         list.text("enteredBy", this::recorder).exportOnly();
         list.flag("hasEvidence", it -> !it.evidence().isEmpty()).exportOnly();
-        list.text("voucher", it -> batch(it)
-                        .origins()
-                        .getOrDefault(it.id(), EntryOrigins.Origin.NONE)
-                        .voucher())
+        list.text(
+                        "voucher",
+                        it -> batch(it)
+                                .origins()
+                                .getOrDefault(it.id(), EntryOrigins.Origin.NONE)
+                                .voucher())
                 .exportOnly();
     }
 

@@ -65,7 +65,12 @@ record ChargeJson(
      * @param evidence ids of the documents that are its receipt
      * @param recordedBy username
      */
-    record PaymentJson(UUID id, LocalDate day, BigDecimal amount, List<String> evidence, @Nullable String recordedBy) {}
+    record PaymentJson(
+            UUID id,
+            LocalDate day,
+            BigDecimal amount,
+            List<String> evidence,
+            @Nullable String recordedBy) {}
 
     static ChargeJson of(Charge it) {
         return of(it, null, null, null, null);

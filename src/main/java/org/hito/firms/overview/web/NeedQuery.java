@@ -9,7 +9,10 @@ import org.hito.platform.Ids;
 import org.jspecify.annotations.Nullable;
 
 /** The query parameters that filter a list of needs. */
-record NeedQuery(@Nullable String standing, @Nullable String area, @Nullable String firm) {
+record NeedQuery(
+        @Nullable String standing,
+        @Nullable String area,
+        @Nullable String firm) {
 
     /** Replaces an invalid firm id, so that nothing matches. */
     private static final UUID NOBODY = new UUID(0, 0);

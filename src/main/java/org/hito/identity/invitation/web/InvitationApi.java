@@ -41,7 +41,9 @@ class InvitationApi {
 
     /** @param token of the link */
     @Schema(name = "TakingUp")
-    record AcceptInvitationRequest(@Secret @Nullable String token, @Secret @Nullable String password) {}
+    record AcceptInvitationRequest(
+            @Secret @Nullable String token,
+            @Secret @Nullable String password) {}
 
     @Schema(name = "TakenUp")
     record AcceptedInvitation(UUID id, String username) {}

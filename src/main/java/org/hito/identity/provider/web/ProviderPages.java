@@ -90,8 +90,11 @@ class ProviderPages {
      * @param check whether a signed-in person is proving their identity again
      */
     private record Begun(
-            String provider, OpenIdExchange.Question question, String to, @Nullable UUID joining, boolean check)
-            implements Serializable {
+            String provider,
+            OpenIdExchange.Question question,
+            String to,
+            @Nullable UUID joining,
+            boolean check) implements Serializable {
 
         @Serial
         private static final long serialVersionUID = 1;

@@ -31,14 +31,20 @@ class EventApi {
             String source,
             String type,
             String datacontenttype,
-            @Schema(description = "The path of the record's page") String subject,
+
+            @Schema(description = "The path of the record's page")
+            String subject,
+
             @Schema(format = "date-time") String time,
+
             @Schema(description = "Ids such as `initiative` and `project`, and the links `url` and `apiUrl`")
-                    Map<String, String> data) {}
+            Map<String, String> data) {}
 
     record EventPage(
             List<CloudEvent> items,
-            @Schema(description = "Pass this as `after` in the next call. It is always set") String next) {}
+
+            @Schema(description = "Pass this as `after` in the next call. It is always set")
+            String next) {}
 
     record EventType(String type, String label) {}
 

@@ -47,7 +47,9 @@ import org.springframework.web.bind.annotation.RestController;
 class TableApi {
 
     /** @param items each has one property for each column of the table */
-    record LiveTableRows(List<Map<String, @Nullable Object>> items, @Nullable String next) {}
+    record LiveTableRows(
+            List<Map<String, @Nullable Object>> items,
+            @Nullable String next) {}
 
     private final LiveTables tables;
     private final LiveTableCatalogue catalogue;

@@ -29,7 +29,11 @@ class ReleaseChangesPages {
     public record Mark(String element, String text, String marker, String path) {}
 
     /** @param marks the steps to mark on the diagram */
-    public record FileSection(String anchor, FileChanges file, List<Mark> marks, @Nullable TableImpact impact) {
+    public record FileSection(
+            String anchor,
+            FileChanges file,
+            List<Mark> marks,
+            @Nullable TableImpact impact) {
 
         public boolean hasDiagram() {
             return file.file().endsWith(".bpmn")

@@ -22,7 +22,10 @@ import org.springframework.web.bind.annotation.RestController;
 @RestController
 class BulkMigrationApi {
 
-    record BulkMigration(BulkMigrationProgress progress, List<BulkMigrationItem> items, @Nullable String next) {}
+    record BulkMigration(
+            BulkMigrationProgress progress,
+            List<BulkMigrationItem> items,
+            @Nullable String next) {}
 
     private final ModelReleases releases;
     private final BulkMigrationQueue queue;

@@ -11,7 +11,14 @@ import org.jspecify.annotations.Nullable;
  * @param money the unspent money; null in older forms, which did not list it separately
  * @param sure confirms that the closure is final; null in older forms
  */
-record CloseInOrderForm(@Nullable List<Row> money, List<Row> matters, String farewell, @Nullable Boolean sure) {
+record CloseInOrderForm(
+        @Nullable List<Row> money,
+        List<Row> matters,
+        String farewell,
+        @Nullable Boolean sure) {
 
-    record Row(@Nullable String matter, ClosureOutcome.Fate fate, @Nullable String keeper) {}
+    record Row(
+            @Nullable String matter,
+            ClosureOutcome.Fate fate,
+            @Nullable String keeper) {}
 }

@@ -8,5 +8,9 @@ import org.jspecify.annotations.Nullable;
 record NameAdvisersForm(List<Row> seats) {
 
     /** @param firm an id, or {@link NameAdvisersHandler#LATER}; {@code holder} likewise */
-    record Row(@Nullable String designed, String firm, String holder, @Nullable FirmPost post) {}
+    record Row(
+            @Nullable String designed,
+            String firm,
+            String holder,
+            @Nullable FirmPost post) {}
 }

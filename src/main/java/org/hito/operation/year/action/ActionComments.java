@@ -28,8 +28,7 @@ class ActionComments implements Commentable {
 
     @Override
     public Optional<CommentSubject> find(UUID id) {
-        return jdbc.sql(
-                        """
+        return jdbc.sql("""
                         SELECT ? AS kind, a.id, y.initiative, a.name AS title,
                           '/initiatives/' || y.initiative || '/years/' || y.year || '#action-' || a.id AS path
                         FROM operation_action a JOIN operation_year y ON y.id = a.year WHERE a.id = ?

@@ -31,8 +31,7 @@ class ActionDeadlines implements DeadlineSource {
                   '/initiatives/' || d.initiative || '/years/' || d.year || CASE WHEN %s THEN '/actions/' ELSE '#action-' END || a.id AS path
                 FROM operation_action a JOIN operation_year d ON d.id = a.year
                 WHERE a.status <> 'DONE' AND a.dropped_on IS NULL AND (a.year IN (SELECT id FROM operation_year WHERE status = 'APPROVED')) IS TRUE
-                """
-                .formatted(owners());
+                """.formatted(owners());
     }
 
     @Override

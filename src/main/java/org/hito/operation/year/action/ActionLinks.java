@@ -71,8 +71,7 @@ public class ActionLinks {
     @Transactional(propagation = Propagation.MANDATORY)
     String make(PlannedAction subject) {
         String secret = SecretToken.random();
-        jdbc.sql(
-                        """
+        jdbc.sql("""
                         INSERT INTO operation_action_link (action, hash, made_at) VALUES (?, ?, ?)
                         ON CONFLICT (action) DO UPDATE SET hash = excluded.hash, made_at = excluded.made_at, used_at = NULL
                         """)
@@ -114,8 +113,7 @@ public class ActionLinks {
 
     /** Changes nothing, because mail scanners open every link. */
     public LinkedAction open(String secret) {
-        Found found = jdbc.sql(
-                        """
+        Found found = jdbc.sql("""
                         SELECT l.action, a.year FROM operation_action_link l JOIN operation_action a ON a.id = l.action
                         WHERE l.hash = ?
                         """)

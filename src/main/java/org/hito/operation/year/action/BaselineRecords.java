@@ -36,10 +36,7 @@ class BaselineRecords implements RecordDeclaration {
                 List.of("work", "indicator"),
                 List.of("baseline", "day", "source"),
                 Match.LAST,
-                rows.of(
-                        "{id}",
-                        "path",
-                        """
+                rows.of("{id}", "path", """
                         SELECT s.work, s.indicator, s.value AS baseline, s.on_day AS day, s.source, coalesce(p.initiative, y.initiative) AS initiative,
                           coalesce('/projects/' || p.id, '/initiatives/' || y.initiative || '/years/' || y.year) AS path
                         FROM results_starting_point s LEFT JOIN project p ON p.id = s.work

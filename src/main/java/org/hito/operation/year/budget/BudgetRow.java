@@ -16,7 +16,11 @@ import org.jspecify.annotations.Nullable;
  * @param change null if its cost is the approved one
  */
 public record BudgetRow(
-        String name, BigDecimal approved, BigDecimal current, @Nullable BigDecimal spent, @Nullable PlanChange change) {
+        String name,
+        BigDecimal approved,
+        BigDecimal current,
+        @Nullable BigDecimal spent,
+        @Nullable PlanChange change) {
 
     /** Leaves out the actions that have no money and no change. */
     static List<BudgetRow> of(YearBudget year) {

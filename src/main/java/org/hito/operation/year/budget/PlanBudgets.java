@@ -22,17 +22,13 @@ class PlanBudgets implements ApprovedBudgets {
     @Override
     public Map<UUID, BigDecimal> of(Collection<UUID> initiatives, int year) {
         Map<UUID, BigDecimal> budgets = new HashMap<>();
-        jdbc.sql(
-                        """
+        jdbc.sql("""
                         SELECT y.initiative, sum(a.money) FROM operation_year y JOIN operation_action a ON a.year = y.id
                         WHERE y.initiative = ANY (?) AND y.year = ? AND y.approved_at IS NOT NULL AND a.dropped_on IS NULL
                         GROUP BY y.initiative HAVING sum(a.money) > 0
-                        """)
-                .param(initiatives.toArray(UUID[]::new))
-                .param(year)
-                .query(row -> {
-                    budgets.put(row.getObject(1, UUID.class), row.getBigDecimal(2));
-                });
+                        """).param(initiatives.toArray(UUID[]::new)).param(year).query(row -> {
+            budgets.put(row.getObject(1, UUID.class), row.getBigDecimal(2));
+        });
         return budgets;
     }
 }

@@ -13,7 +13,12 @@ import org.jspecify.annotations.Nullable;
  * @param grounds the last reason given for it, or null
  */
 public record PlanChange(
-        UUID action, String name, Kind kind, BigDecimal approved, BigDecimal current, @Nullable String grounds) {
+        UUID action,
+        String name,
+        Kind kind,
+        BigDecimal approved,
+        BigDecimal current,
+        @Nullable String grounds) {
 
     @Schema(name = "PlanChangeKind")
     public enum Kind {

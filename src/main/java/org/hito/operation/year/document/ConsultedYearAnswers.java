@@ -33,8 +33,9 @@ class ConsultedYearAnswers implements ConsultedAnswers {
                     .param(ids)
                     .query(row -> {
                         String year = row.getString("year");
-                        covered.put(row.getObject("request", UUID.class), it -> it.businessKey()
-                                .equals(year));
+                        covered.put(
+                                row.getObject("request", UUID.class),
+                                it -> it.businessKey().equals(year));
                     });
         }
         return covered;

@@ -39,8 +39,7 @@ public class YearDocumentRecords implements RecordDeclaration {
     private static final String PATH = "path";
 
     /** The hash of a document's content, followed by the stored hash if that differs. */
-    private static final String FINGERPRINT =
-            """
+    private static final String FINGERPRINT = """
             (SELECT concat_ws(' ', it, nullif(p.sha256, it)) FROM encode(sha256(convert_to(p.content, 'UTF8')), 'hex') it)""";
 
     /** A document's kind if it contradicts the content: a report has summaries and a plan has none. */
@@ -94,14 +93,11 @@ public class YearDocumentRecords implements RecordDeclaration {
 
     private Comparison comparison(Recipient recipient) {
         Rows delegate = rows.of(
-                "{id}",
-                PATH,
-                """
+                "{id}", PATH, """
                 SELECT y.initiative, p.%1$s, %2$s AS path,
                   jsonb_strip_nulls(jsonb_build_object('path', %2$s, 'sha256', %3$s, 'paper', %4$s)) AS "papers:json"
                 FROM operation_paper p JOIN operation_year y ON y.id = p.year WHERE %5$s
-                """
-                        .formatted(recipient.id, YearDocuments.PATH, FINGERPRINT, MISNAMED, recipient.which));
+                """.formatted(recipient.id, YearDocuments.PATH, FINGERPRINT, MISNAMED, recipient.which));
         return new Comparison(
                         PAPER,
                         Set.of(recipient.event),
@@ -116,8 +112,7 @@ public class YearDocumentRecords implements RecordDeclaration {
 
     /** Earlier versions logged the hash only under the document's name. All versions logged the submission itself. */
     private Comparison legacyComparison(Recipient recipient) {
-        String query = recipient == Recipient.COUNCIL
-                ? """
+        String query = recipient == Recipient.COUNCIL ? """
                 SELECT i.initiative, i.id AS item, coalesce(%1$s, substring(i.papers FROM '%3$s'), '') AS path,
                   jsonb_build_array(%2$s) AS "evidence:json"
                 FROM council_item i LEFT JOIN operation_paper p ON p.item = i.id LEFT JOIN operation_year y ON y.id = p.year
@@ -125,8 +120,7 @@ public class YearDocumentRecords implements RecordDeclaration {
                 UNION ALL SELECT y.initiative, p.item, %1$s, jsonb_build_array(%2$s)
                 FROM operation_paper p JOIN operation_year y ON y.id = p.year
                 WHERE p.item IS NOT NULL AND NOT EXISTS (SELECT 1 FROM council_item i WHERE i.id = p.item AND i.kind = 'YEAR')
-                """
-                : """
+                """ : """
                 SELECT y.initiative, p.request, %1$s AS path, jsonb_build_array(%2$s) AS "evidence:json"
                 FROM operation_paper p JOIN operation_year y ON y.id = p.year WHERE p.request IS NOT NULL
                 """;

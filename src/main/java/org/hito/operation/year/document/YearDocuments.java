@@ -66,8 +66,7 @@ public class YearDocuments implements FrozenDocuments, FrozenDocumentRenderer {
     public Optional<String> text(String path) {
         Matcher yearDocument = LIES.matcher(path);
         return yearDocument.matches()
-                ? jdbc.sql(
-                                """
+                ? jdbc.sql("""
                                 SELECT p.content FROM operation_paper p JOIN operation_year y ON y.id = p.year
                                 WHERE y.initiative = ? AND y.year = ? AND p.number = ?
                                 """)
@@ -112,8 +111,7 @@ public class YearDocuments implements FrozenDocuments, FrozenDocumentRenderer {
 
     /** The documents of an initiative that contain this file. */
     List<YearDocument> containingFile(UUID initiative, UUID document) {
-        return jdbc.sql(
-                        """
+        return jdbc.sql("""
                         SELECT p.* FROM operation_paper p JOIN operation_year y ON y.id = p.year
                         WHERE y.initiative = ? AND strpos(p.content, ?) > 0
                         """)
@@ -123,8 +121,7 @@ public class YearDocuments implements FrozenDocuments, FrozenDocumentRenderer {
     }
 
     public void freeze(YearDocument yearDocument) {
-        jdbc.sql(
-                        """
+        jdbc.sql("""
                         INSERT INTO operation_paper (id, year, kind, number, item, request, content, sha256, at)
                         VALUES (:id, :year, :kind, :number, :item, :request, :content, :sha256, :at)
                         """)

@@ -56,8 +56,12 @@ public record YearView(
         List<YearAction> dropped,
         @Nullable BigDecimal unassignedSpent,
         @Nullable OtherSpending otherSpent,
-        @JsonInclude(JsonInclude.Include.NON_EMPTY) @Nullable List<PeriodCash> money,
-        @JsonInclude(JsonInclude.Include.NON_EMPTY) @Nullable List<DoneStep> steps) {
+
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) @Nullable
+        List<PeriodCash> money,
+
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) @Nullable
+        List<DoneStep> steps) {
 
     /** Documents of earlier releases have neither changes nor dropped actions. */
     public YearView {

@@ -213,8 +213,7 @@ public class YearRecords implements RecordDeclaration {
                                 List.of(YEAR),
                                 STANDING,
                                 Match.COPY,
-                                years(
-                                        """
+                                years("""
                                         SELECT initiative, year, goal, outcome AS "lastOutcome", remarks AS "councilRemarks", approved_at AS "approvedAt",
                                           closed_at AS "closedAt"
                                         FROM operation_year WHERE status <> 'PLANNING'
@@ -228,8 +227,7 @@ public class YearRecords implements RecordDeclaration {
                         List.of(YEAR),
                         List.of(STATUS),
                         Match.COPY,
-                        years(
-                                """
+                        years("""
                                 SELECT initiative, year, CASE WHEN status <> CASE WHEN closed_at IS NOT NULL THEN 'CLOSED'
                                   WHEN approved_at IS NULL THEN 'PLANNING' WHEN status = 'REPORTED' THEN 'REPORTED' ELSE 'APPROVED' END
                                   THEN status END AS status FROM operation_year
@@ -246,8 +244,7 @@ public class YearRecords implements RecordDeclaration {
                                 List.of(YEAR),
                                 List.of(REPORTED),
                                 Match.COPY,
-                                years(
-                                        """
+                                years("""
                                         SELECT initiative, year, reported AS "quartersReported" FROM operation_year WHERE status = 'CLOSED'
                                         """))
                         .since(REPORTED),
@@ -258,8 +255,7 @@ public class YearRecords implements RecordDeclaration {
                         List.of(),
                         List.of(STATUS),
                         Match.COPY,
-                        years(
-                                """
+                        years("""
                                 SELECT DISTINCT initiative, CASE WHEN rests THEN 'ON_HOLD' END AS status FROM operation_year WHERE status <> 'CLOSED' OR rests
                                 """),
                         (event, value) -> event.equals(SharedAuditEvents.INITIATIVE_HELD) ? "ON_HOLD" : null));

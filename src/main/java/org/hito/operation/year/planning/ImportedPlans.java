@@ -141,8 +141,7 @@ public class ImportedPlans {
         Instant now = clock.instant();
         OperatingYear begun = OperatingYear.begun(initiative, plan.year(), calendar.today(), now);
         Instant end = calendar.at(begun.last(), LocalTime.NOON);
-        jdbc.sql(
-                        """
+        jdbc.sql("""
                         INSERT INTO operation_year (id, initiative, year, status, first_quarter, goal, begun_at, approved_at, approved_by, closed_at)
                         VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?)
                         ON CONFLICT (id) DO UPDATE SET year = excluded.year, status = excluded.status, first_quarter = excluded.first_quarter,

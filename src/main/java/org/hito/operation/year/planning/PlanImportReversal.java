@@ -120,8 +120,7 @@ class PlanImportReversal implements ImportReversal {
     private void restore(OperatingYear operatingYear, int number) {
         processes.end(YearModel.ID, List.of(operatingYear.id().toString()));
         actions.plan(operatingYear.id(), List.of());
-        jdbc.sql(
-                        """
+        jdbc.sql("""
                         UPDATE operation_year SET year = ?, status = 'PLANNING', first_quarter = ?, goal = NULL, approved_at = NULL,
                           approved_by = NULL WHERE id = ?
                         """)

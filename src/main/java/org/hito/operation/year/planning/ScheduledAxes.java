@@ -34,8 +34,9 @@ final class ScheduledAxes {
                 .map(source -> source.getValue()
                         .valueStream()
                         .filter(it -> isSame.test(source.getKey(), it))
-                        .flatMap(it -> Stream.of(StrategicAxis.values()).filter(axis -> axis.name()
-                                .equals(it.path("axis").asString(""))))
+                        .flatMap(it -> Stream.of(StrategicAxis.values())
+                                .filter(axis ->
+                                        axis.name().equals(it.path("axis").asString(""))))
                         .distinct()
                         .toList())
                 .filter(it -> !it.isEmpty())

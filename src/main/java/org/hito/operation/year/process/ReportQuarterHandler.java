@@ -64,9 +64,10 @@ class ReportQuarterHandler implements FormHandler<ReportQuarterForm> {
         ObjectNode data = json.createObjectNode();
         ArrayNode rows = data.putArray("actions");
         String removed = messages.getMessage("operation.action.removed", null, LocaleContextHolder.getLocale());
-        actions.reportRows(UUID.fromString(task.businessKey())).forEach(it -> rows.addObject()
-                .put("name", it.map(YearAction::name).orElse(removed))
-                .put("progress", it.map(YearAction::progress).orElse(0)));
+        actions.reportRows(UUID.fromString(task.businessKey()))
+                .forEach(it -> rows.addObject()
+                        .put("name", it.map(YearAction::name).orElse(removed))
+                        .put("progress", it.map(YearAction::progress).orElse(0)));
         return FormPrefill.of(data);
     }
 

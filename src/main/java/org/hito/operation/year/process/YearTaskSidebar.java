@@ -65,8 +65,9 @@ class YearTaskSidebar implements TaskAside {
         }
         OperatingYear operatingYear = operatingYearRepository.get(UUID.fromString(task.businessKey()));
         List<Line> remarkLines = new ArrayList<>();
-        operatingYearRepository.lastRemarks(operatingYear).ifPresent(remarks -> remarks.lines()
-                .forEach(line -> remarkLines.add(new Line(line, null, null))));
+        operatingYearRepository
+                .lastRemarks(operatingYear)
+                .ifPresent(remarks -> remarks.lines().forEach(line -> remarkLines.add(new Line(line, null, null))));
         List<Section> sections = new ArrayList<>();
         if (EVALUATION.equals(task.form())) {
             sections.add(designed(operatingYear));

@@ -73,8 +73,10 @@ class YearTasks implements TaskScopes, TaskSubjects {
 
     @Override
     public Map<String, String> subjects(Collection<String> businessKeys) {
-        return TaskSubjects.byKey(businessKeys, ids -> operatingYearRepository.all(ids).stream()
-                .collect(Collectors.toMap(OperatingYear::id, it -> String.valueOf(it.number()))));
+        return TaskSubjects.byKey(
+                businessKeys,
+                ids -> operatingYearRepository.all(ids).stream()
+                        .collect(Collectors.toMap(OperatingYear::id, it -> String.valueOf(it.number()))));
     }
 
     /** Labels a quarterly report task with its own quarter, even after later reports. */

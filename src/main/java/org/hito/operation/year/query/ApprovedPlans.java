@@ -42,7 +42,10 @@ public class ApprovedPlans {
 
     /** @param pending the amendment that the council has yet to decide, or null */
     public record PlanState(
-            Basis basis, PlanComparison comparison, AmendmentStatus amendment, @Nullable YearDocument pending) {
+            Basis basis,
+            PlanComparison comparison,
+            AmendmentStatus amendment,
+            @Nullable YearDocument pending) {
 
         /** Whether the council has approved the action, or has it before it. */
         public boolean covers(UUID action) {

@@ -92,10 +92,12 @@ public class VisibleYears {
     }
 
     public OperatingYear of(UUID initiative, int number) {
-        return asOfReader.one(OperatingYear::begunAt, () -> all(initiative).stream()
-                .filter(it -> it.number() == number)
-                .findFirst()
-                .orElseThrow(() -> new NotFound("problem.year-not-found")));
+        return asOfReader.one(
+                OperatingYear::begunAt,
+                () -> all(initiative).stream()
+                        .filter(it -> it.number() == number)
+                        .findFirst()
+                        .orElseThrow(() -> new NotFound("problem.year-not-found")));
     }
 
     /** Whether the current user is not recused from the years of an initiative that they see. */

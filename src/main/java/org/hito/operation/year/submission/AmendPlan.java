@@ -27,7 +27,8 @@ import org.jspecify.annotations.Nullable;
 public class AmendPlan implements InputCommand<OperatingYear, AmendPlan.PlanAmendment, None> {
 
     /** @param goal another goal for the year, or null to keep it */
-    public record PlanAmendment(@Nullable String grounds, @Nullable String goal) {}
+    public record PlanAmendment(
+            @Nullable String grounds, @Nullable String goal) {}
 
     private static final int MAX_GOAL = 1_000;
 

@@ -15,7 +15,9 @@ import org.springframework.stereotype.Component;
  */
 @Schema(name = "Invited")
 record ContactInvitationResponse(
-        ContactJson.ContactResponse contact, @Secret @Nullable String path, Instant expiresAt) {
+        ContactJson.ContactResponse contact,
+        @Secret @Nullable String path,
+        Instant expiresAt) {
 
     @Component
     static class View implements ApiView<InviteContact.Invitation, ContactInvitationResponse> {

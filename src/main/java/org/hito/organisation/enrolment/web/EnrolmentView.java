@@ -29,8 +29,10 @@ public record EnrolmentView(
         @Nullable String why,
         String requestedBy,
         OffsetDateTime requestedAt,
+
         @Schema(allowableValues = {"REQUESTED", "NOT_ELIGIBLE", "ENROLLED", "DECLINED", "DROPPED", "LEFT"})
-                EnrolmentStatus status,
+        EnrolmentStatus status,
+
         EnrolmentStatus standing,
         List<ReasonView> reasons,
         @Nullable String decisionTable,

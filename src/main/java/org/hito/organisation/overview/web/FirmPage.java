@@ -44,7 +44,10 @@ class FirmPage {
      * @param gave the cursor of the contributions, of which the timeline holds one page; {@code got} is that of the services
      */
     record TimelineQuery(
-            @Nullable TimelineKind kind, @Nullable String after, @Nullable String gave, @Nullable String got) {}
+            @Nullable TimelineKind kind,
+            @Nullable String after,
+            @Nullable String gave,
+            @Nullable String got) {}
 
     private final Organisations organisations;
     private final FirmProfiles profiles;

@@ -19,11 +19,11 @@ public record OrganisationQuery(
         @Nullable String size,
         @Nullable String municipality,
         @Nullable String initiative,
+
         @Parameter(
-                        description =
-                                "The whole tax id, with or without dots and check digit. Finds at most one organisation")
-                @Nullable
-                String taxId) {
+                description = "The whole tax id, with or without dots and check digit. Finds at most one organisation")
+        @Nullable
+        String taxId) {
 
     /** Replaces a malformed initiative id, and matches no organisation. */
     private static final UUID NOTHING = new UUID(0, 0);

@@ -115,14 +115,22 @@ class ImportJson implements ApiView<OrganisationImport, ImportJson.Read> {
     public record Reason(String code, String text) {}
 
     /** @param line the row number in the spreadsheet; the header is row 1 */
-    record Line(int line, @Nullable String name, List<Error> errors, @Nullable String similar) {}
+    record Line(
+            int line,
+            @Nullable String name,
+            List<Error> errors,
+            @Nullable String similar) {}
 
     /**
      * @param message how to fix the error
      * @param heading the heading of the column in the file, if it has one
      */
     @Schema(name = "ImportError")
-    public record Error(String field, String code, String message, @Nullable String heading) {}
+    public record Error(
+            String field,
+            String code,
+            String message,
+            @Nullable String heading) {}
 
     private static final int MAX_VARIANTS = 3;
 
@@ -214,13 +222,14 @@ class ImportJson implements ApiView<OrganisationImport, ImportJson.Read> {
                     errors.size() > MAX_VARIANTS ? messages.getMessage(key + ".many", null, null, locale) : null;
             errors.forEach(it -> texts.put(it, general == null ? it.message(messages, locale) : general));
         });
-        return ProblemGroup.of(lines.stream().flatMap(line -> line.errors().stream()
-                .map(it -> new ProblemGroup.Occurrence(
-                        line.number(),
-                        read.label(it.field()).in(messages),
-                        Objects.requireNonNull(texts.get(it)),
-                        Objects.requireNonNullElse(line.name(), "")))
-                .distinct()));
+        return ProblemGroup.of(lines.stream()
+                .flatMap(line -> line.errors().stream()
+                        .map(it -> new ProblemGroup.Occurrence(
+                                line.number(),
+                                read.label(it.field()).in(messages),
+                                Objects.requireNonNull(texts.get(it)),
+                                Objects.requireNonNullElse(line.name(), "")))
+                        .distinct()));
     }
 
     Line line(OrganisationImport read, ImportLine it) {

@@ -42,9 +42,10 @@ class AnswerScopeFlagsHandler implements FormHandler<AnswerScopeFlagsForm> {
     public FormPrefill prefill(TaskFacts task) {
         ObjectNode data = json.createObjectNode();
         ArrayNode rows = data.putArray("flags");
-        flags.of(ProjectKey.of(task)).forEach(it -> rows.addObject()
-                .put("rule", String.valueOf(rows.size()))
-                .put("flag", messages.getMessage(it.key(), null, LocaleContextHolder.getLocale())));
+        flags.of(ProjectKey.of(task))
+                .forEach(it -> rows.addObject()
+                        .put("rule", String.valueOf(rows.size()))
+                        .put("flag", messages.getMessage(it.key(), null, LocaleContextHolder.getLocale())));
         return FormPrefill.of(data);
     }
 

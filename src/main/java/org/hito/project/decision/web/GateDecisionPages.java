@@ -108,9 +108,11 @@ class GateDecisionPages {
                 .sql("warning_count > 0")
                 .filter()
                 .exportOnly();
-        list.text("warning", it -> it.warnings().stream()
-                        .map(GateDecisionView.Warning::text)
-                        .collect(Collectors.joining(" ")))
+        list.text(
+                        "warning",
+                        it -> it.warnings().stream()
+                                .map(GateDecisionView.Warning::text)
+                                .collect(Collectors.joining(" ")))
                 .exportOnly();
         list.text("reasons", GateDecisionView::grounds).exportOnly();
     }

@@ -5,5 +5,8 @@ import org.hito.project.register.GateOutcome;
 import org.jspecify.annotations.Nullable;
 
 /** The form data of the decision at the end of a project stage: continue, pause, send back or cancel. */
-record DecideGateForm(@Nullable String findings, GateOutcome decision, @Nullable LocalDate until, String grounds)
-        implements GateForm {}
+record DecideGateForm(
+        @Nullable String findings,
+        GateOutcome decision,
+        @Nullable LocalDate until,
+        String grounds) implements GateForm {}

@@ -5,5 +5,8 @@ import org.hito.project.register.GateOutcome;
 import org.jspecify.annotations.Nullable;
 
 /** The form data of the decision on a project that fails a mandatory criterion at the end of a stage. */
-record DecideUnmetForm(@Nullable String findings, GateOutcome decision, @Nullable LocalDate until, String grounds)
-        implements GateForm {}
+record DecideUnmetForm(
+        @Nullable String findings,
+        GateOutcome decision,
+        @Nullable LocalDate until,
+        String grounds) implements GateForm {}

@@ -49,16 +49,20 @@ class GroupPages {
         list.number("members", it -> it.members().size()).exportOnly();
         list.number("projects", it -> it.projects().size()).exportOnly();
         list.time("end", GroupView::closedAt).exportOnly();
-        list.text("member-names", it -> it.members().stream()
-                        .map(GroupViews.Member::displayName)
-                        .toList())
+        list.text(
+                        "member-names",
+                        it -> it.members().stream()
+                                .map(GroupViews.Member::displayName)
+                                .toList())
                 .heading("project.group.members")
                 .searched()
                 .unsorted()
                 .pageOnly();
-        list.text("project-names", it -> it.projects().stream()
-                        .map(GroupViews.GroupProject::name)
-                        .toList())
+        list.text(
+                        "project-names",
+                        it -> it.projects().stream()
+                                .map(GroupViews.GroupProject::name)
+                                .toList())
                 .heading("export.column.projects")
                 .drawnBy("project/groups :: projects")
                 .searched()

@@ -11,7 +11,10 @@ import org.jspecify.annotations.Nullable;
 
 /** The query parameters of the project list. A missing or empty parameter does not restrict. */
 public record ProjectQuery(
-        @Nullable String initiative, @Nullable String stage, @Nullable String status, @Nullable String kind) {
+        @Nullable String initiative,
+        @Nullable String stage,
+        @Nullable String status,
+        @Nullable String kind) {
 
     /** Returns empty if the initiative is unknown. */
     public Optional<ProjectFilter> filter() {

@@ -72,9 +72,10 @@ class FormulateProjectHandler implements FormHandler<FormulateProjectForm> {
         for (int i = 0; i < rows.size(); i++) {
             Answers row = rows.get(i);
             String field = "deliverables[%d].dueOn".formatted(i);
-            row.day("startsOn").ifPresent(first -> row.day("dueOn")
-                    .filter(it -> it.isBefore(first))
-                    .ifPresent(it -> errors.add(FieldError.notBefore(field, first))));
+            row.day("startsOn")
+                    .ifPresent(first -> row.day("dueOn")
+                            .filter(it -> it.isBefore(first))
+                            .ifPresent(it -> errors.add(FieldError.notBefore(field, first))));
         }
         return errors;
     }

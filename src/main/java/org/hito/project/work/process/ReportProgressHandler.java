@@ -38,11 +38,13 @@ class ReportProgressHandler implements FormHandler<ReportProgressForm> {
     public FormPrefill prefill(TaskFacts task) {
         ObjectNode data = json.createObjectNode();
         ArrayNode rows = data.putArray("deliverables");
-        projects.get(ProjectKey.of(task)).reported().forEach(it -> rows.addObject()
-                .put("deliverable", it.deliverable())
-                .put("owner", it.owner())
-                .put("dueOn", it.dueOn().toString())
-                .put("progress", it.progress()));
+        projects.get(ProjectKey.of(task))
+                .reported()
+                .forEach(it -> rows.addObject()
+                        .put("deliverable", it.deliverable())
+                        .put("owner", it.owner())
+                        .put("dueOn", it.dueOn().toString())
+                        .put("progress", it.progress()));
         return FormPrefill.of(data);
     }
 

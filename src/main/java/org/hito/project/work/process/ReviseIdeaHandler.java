@@ -54,11 +54,12 @@ class ReviseIdeaHandler implements FormHandler<ReviseIdeaForm> {
                 .put("intervention", idea.intervention().name())
                 .put("bottleneck", idea.bottleneck());
         ArrayNode rows = data.putArray("results");
-        project.results().forEach(it -> rows.addObject()
-                .put("result", it.result())
-                .put("indicator", it.indicator())
-                .put("baseline", it.baseline())
-                .put("target", it.target()));
+        project.results()
+                .forEach(it -> rows.addObject()
+                        .put("result", it.result())
+                        .put("indicator", it.indicator())
+                        .put("baseline", it.baseline())
+                        .put("target", it.target()));
         data.put("screeningCost", planned(project, Purpose.SCREENING))
                 .put("formulationCost", planned(project, Purpose.FORMULATION))
                 .put("executionEstimate", planned(project, Purpose.EXECUTION))

@@ -33,7 +33,11 @@ class NetworkApi implements ApiView<Neighbour, NetworkApi.CommunityJson> {
      * @param answers whether the last request succeeded
      */
     record CommunityJson(
-            UUID id, String address, @Nullable CommunitySnapshot told, @Nullable Instant toldAt, boolean answers) {
+            UUID id,
+            String address,
+            @Nullable CommunitySnapshot told,
+            @Nullable Instant toldAt,
+            boolean answers) {
 
         static CommunityJson of(Neighbour it) {
             return new CommunityJson(

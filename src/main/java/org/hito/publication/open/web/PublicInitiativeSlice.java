@@ -13,7 +13,10 @@ import org.jspecify.annotations.Nullable;
  *
  * @param next the first initiative of the next page; null on the last page
  */
-record PublicInitiativeSlice(List<PublicInitiative> initiatives, List<Ended> ended, @Nullable UUID next) {
+record PublicInitiativeSlice(
+        List<PublicInitiative> initiatives,
+        List<Ended> ended,
+        @Nullable UUID next) {
 
     /** @param from the first initiative to show; if it is null or no longer public, the list starts from the beginning */
     static PublicInitiativeSlice of(PublicCommunity community, @Nullable UUID from, int most) {

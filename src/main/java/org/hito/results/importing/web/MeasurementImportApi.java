@@ -57,14 +57,15 @@ class MeasurementImportApi {
     /** The parameters that only the measurement import has. */
     record Choices(
             @Parameter(
-                            description =
-                                    "The id or name of the indicator, for a series without a name or with another name")
-                    @Nullable
-                    String indicator,
+                    description = "The id or name of the indicator, for a series without a name or with another name")
+            @Nullable
+            String indicator,
+
             @Parameter(description = "The name of the series to read, of several with unknown names") @Nullable
-                    String series,
+            String series,
+
             @Parameter(description = "The heading or letter of the column that holds the values") @Nullable
-                    String valueColumn) {
+            String valueColumn) {
 
         Answers with(ImportOptions options) {
             return options.toAnswers()

@@ -159,19 +159,29 @@ class MeasurementImportPages {
     @PostMapping
     String recordAll(@PathVariable String id, @ModelAttribute Confirmation sent, RedirectAttributes flash) {
         UUID initiative = Ids.ofInitiative(id);
-        return confirm(initiative, sent, flash, (target, text) -> commands.run(
-                        RecordMeasurementLines.class, target, new RecordMeasurementLines.RecordLinesRequest(text, null))
-                .recorded());
+        return confirm(
+                initiative,
+                sent,
+                flash,
+                (target, text) -> commands.run(
+                                RecordMeasurementLines.class,
+                                target,
+                                new RecordMeasurementLines.RecordLinesRequest(text, null))
+                        .recorded());
     }
 
     @PostMapping("/right")
     String recordValid(@PathVariable String id, @ModelAttribute Confirmation sent, RedirectAttributes flash) {
         UUID initiative = Ids.ofInitiative(id);
-        return confirm(initiative, sent, flash, (target, text) -> commands.run(
-                        RecordValidMeasurementLines.class,
-                        target,
-                        new RecordValidMeasurementLines.RecordValidLinesRequest(text, null))
-                .recorded());
+        return confirm(
+                initiative,
+                sent,
+                flash,
+                (target, text) -> commands.run(
+                                RecordValidMeasurementLines.class,
+                                target,
+                                new RecordValidMeasurementLines.RecordValidLinesRequest(text, null))
+                        .recorded());
     }
 
     /** Invalid values become a new upload, so that the user can go on to correct them. */

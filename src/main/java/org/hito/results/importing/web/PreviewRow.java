@@ -16,7 +16,12 @@ import org.jspecify.annotations.Nullable;
  *
  * @param address of its cell, such as C7
  */
-record PreviewRow(CheckedValue checked, String address, String day, String value, @Nullable String replaced) {
+record PreviewRow(
+        CheckedValue checked,
+        String address,
+        String day,
+        String value,
+        @Nullable String replaced) {
     private static final int MAX_ROWS = 200;
 
     /** Outliers come first, so that a long file cannot hide them. */

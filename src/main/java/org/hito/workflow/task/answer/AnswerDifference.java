@@ -11,7 +11,12 @@ import org.jspecify.annotations.Nullable;
  * @param author who gave the new value
  */
 public record AnswerDifference(
-        String step, String question, @Nullable String before, @Nullable String after, String author, Instant at) {
+        String step,
+        String question,
+        @Nullable String before,
+        @Nullable String after,
+        String author,
+        Instant at) {
 
     /** For readers who were never shown the work in progress. */
     public AnswerDifference withoutValues() {

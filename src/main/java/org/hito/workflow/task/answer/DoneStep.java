@@ -69,10 +69,11 @@ public record DoneStep(
         return switch (value.kind()) {
             case SECTION -> value.inside().stream().flatMap(DoneStep::pairs);
             case TABLE ->
-                value.rows().stream().map(row -> row.stream()
-                        .filter(it -> !it.empty())
-                        .flatMap(DoneStep::pairs)
-                        .collect(Collectors.joining("; ")));
+                value.rows().stream()
+                        .map(row -> row.stream()
+                                .filter(it -> !it.empty())
+                                .flatMap(DoneStep::pairs)
+                                .collect(Collectors.joining("; ")));
             default -> Stream.of(value.label() + ": " + value.line());
         };
     }

@@ -47,23 +47,18 @@ public class FormEntries implements FormAnswerSource {
 
     /** The entries of those of an initiative's records in which a form was submitted twice, oldest first. Ballots are left out. */
     public List<FormEntry> revisedIn(UUID initiative) {
-        return jdbc.sql(
-                        """
+        return jdbc.sql("""
                         SELECT * FROM inbox_entry WHERE initiative = :initiative AND business_key IN (
                           SELECT business_key FROM inbox_entry
                           WHERE initiative = :initiative AND process NOT IN ('council-approval', 'advisory-opinion')
                           GROUP BY business_key, form HAVING count(*) > 1)
                         ORDER BY at, id
-                        """)
-                .param("initiative", initiative)
-                .query(row())
-                .list();
+                        """).param("initiative", initiative).query(row()).list();
     }
 
     /** The initiatives in which one of these forms was submitted twice for the same record. */
     public List<UUID> initiativesThatRevised(Collection<String> forms) {
-        return jdbc.sql(
-                        """
+        return jdbc.sql("""
                         SELECT DISTINCT initiative FROM inbox_entry WHERE initiative IS NOT NULL AND form = ANY (?)
                         GROUP BY initiative, business_key, form HAVING count(*) > 1
                         """)
@@ -74,22 +69,28 @@ public class FormEntries implements FormAnswerSource {
 
     /** The newest entry of a form in an initiative. */
     public Optional<FormEntry> newest(UUID initiative, String form) {
-        return RequestCache.read(new NewestOf(initiative, form), () -> jdbc.sql(
-                        "SELECT * FROM inbox_entry WHERE initiative = ? AND form = ? ORDER BY at DESC, id LIMIT 1")
-                .params(initiative, form)
-                .query(row())
-                .optional());
+        return RequestCache.read(
+                new NewestOf(initiative, form),
+                () -> jdbc.sql(
+                                "SELECT * FROM inbox_entry WHERE initiative = ? AND form = ? ORDER BY at DESC, id LIMIT 1")
+                        .params(initiative, form)
+                        .query(row())
+                        .optional());
     }
 
     private record NewestOf(UUID initiative, String form) {}
 
     /** The newest entry of each of these forms that was submitted in an initiative. */
     public List<FormEntry> newestOfEach(UUID initiative, Collection<String> forms) {
-        return RequestCache.all(forms, it -> new NewestOf(initiative, it), FormEntry::form, unknown -> jdbc.sql(
-                        "SELECT DISTINCT ON (form) * FROM inbox_entry WHERE initiative = ? AND form = ANY (?) ORDER BY form, at DESC, id")
-                .params(initiative, unknown.toArray(String[]::new))
-                .query(row())
-                .list());
+        return RequestCache.all(
+                forms,
+                it -> new NewestOf(initiative, it),
+                FormEntry::form,
+                unknown -> jdbc.sql(
+                                "SELECT DISTINCT ON (form) * FROM inbox_entry WHERE initiative = ? AND form = ANY (?) ORDER BY form, at DESC, id")
+                        .params(initiative, unknown.toArray(String[]::new))
+                        .query(row())
+                        .list());
     }
 
     @Override
@@ -104,11 +105,12 @@ public class FormEntries implements FormAnswerSource {
 
     /** Returns all entries with this business key, oldest first. */
     public List<FormEntry> about(String businessKey) {
-        return RequestCache.read(new About(businessKey), () -> jdbc.sql(
-                        "SELECT * FROM inbox_entry WHERE business_key = ? ORDER BY at, id")
-                .param(businessKey)
-                .query(row())
-                .list());
+        return RequestCache.read(
+                new About(businessKey),
+                () -> jdbc.sql("SELECT * FROM inbox_entry WHERE business_key = ? ORDER BY at, id")
+                        .param(businessKey)
+                        .query(row())
+                        .list());
     }
 
     private record About(String businessKey) {}
@@ -126,14 +128,10 @@ public class FormEntries implements FormAnswerSource {
 
     /** Like {@link #about}, without the ballots and opinions of council members. */
     public List<FormEntry> withoutBallots(String businessKey) {
-        return jdbc.sql(
-                        """
+        return jdbc.sql("""
                         SELECT e.* FROM inbox_entry e LEFT JOIN inbox_task t ON t.id = e.task
                         WHERE e.business_key = ? AND t.seat IS NULL ORDER BY e.at, e.id
-                        """)
-                .param(businessKey)
-                .query(row())
-                .list();
+                        """).param(businessKey).query(row()).list();
     }
 
     /** Returns the tasks in which a form was submitted under this business key, oldest first. */
@@ -176,8 +174,7 @@ public class FormEntries implements FormAnswerSource {
      * and so does each member of a group.
      */
     public Set<UUID> lastAuthors(String businessKey, String element, String form) {
-        return jdbc.sql(
-                        """
+        return jdbc.sql("""
                         WITH step AS (
                           SELECT * FROM inbox_entry WHERE business_key = ? AND form = ? AND element IN (?, 'UserTask_ReworkStep'))
                         SELECT author FROM step WHERE per_member OR task = (SELECT task FROM step ORDER BY at DESC, id LIMIT 1)
@@ -199,8 +196,7 @@ public class FormEntries implements FormAnswerSource {
     public void addImported(
             UUID initiative, String partOf, DeployedForm form, ObjectNode data, UUID author, Instant at) {
         UUID id = UUID.randomUUID();
-        jdbc.sql(
-                        """
+        jdbc.sql("""
                         INSERT INTO inbox_entry (id, task, process, element, form, deployment, form_version, business_key, initiative, data, author, at, part_of)
                         VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)
                         """)
@@ -231,15 +227,11 @@ public class FormEntries implements FormAnswerSource {
 
     /** Returns the entry with which a task was completed and its corrections, oldest first. */
     public List<FormEntry> versionsOf(String task) {
-        return jdbc.sql(
-                        """
+        return jdbc.sql("""
                         SELECT * FROM inbox_entry WHERE task = :task
                           AND business_key = (SELECT business_key FROM inbox_entry WHERE task = :task AND grounds IS NULL)
                         ORDER BY at, id
-                        """)
-                .param("task", task)
-                .query(row())
-                .list();
+                        """).param("task", task).query(row()).list();
     }
 
     /** Stores corrected answers as a new version. Earlier versions remain. */
@@ -251,8 +243,7 @@ public class FormEntries implements FormAnswerSource {
             String grounds,
             UUID author,
             Instant at) {
-        jdbc.sql(
-                        """
+        jdbc.sql("""
                         INSERT INTO inbox_entry (id, task, process, element, form, deployment, form_version, business_key, initiative, data, author, at, grounds, row_ids, part_of, per_member)
                         SELECT ?, task, process, element, form, ?, ?, business_key, initiative, ?, ?, ?, ?, ?, part_of, per_member FROM inbox_entry WHERE id = ?
                         """)

@@ -42,7 +42,8 @@ public record CommandFormLayout(
      * @param field the field that it is about; such a warning is shown along with errors in other fields. If null, it is
      *     shown only when there are no errors
      */
-    public record Warning(String text, @Nullable Crumb look, @Nullable String field) {
+    public record Warning(
+            String text, @Nullable Crumb look, @Nullable String field) {
 
         boolean isShownWith(List<FieldError> errors) {
             return errors.isEmpty()
@@ -64,9 +65,10 @@ public record CommandFormLayout(
     }
 
     public CommandFormLayout warning(Function<ObjectNode, List<String>> of) {
-        return warning(ANYWAY, of.andThen(texts -> texts.stream()
-                .map(it -> new Warning(it, null, null))
-                .toList()));
+        return warning(
+                ANYWAY,
+                of.andThen(texts ->
+                        texts.stream().map(it -> new Warning(it, null, null)).toList()));
     }
 
     public CommandFormLayout warning(String anyway, Function<ObjectNode, List<Warning>> of) {

@@ -114,17 +114,16 @@ class FormBodyDescriptions implements GlobalOpenApiCustomizer {
     }
 
     private static Schema<?> field(FormField field) {
-        Schema<?> schema =
-                switch (field.type()) {
-                    case TEXTFIELD, TEXTAREA, SELECT, RADIO -> typed("string");
-                    case DATE -> typed("string").format("date");
-                    case NUMBER -> typed("number");
-                    case CHECKBOX -> typed("boolean");
-                    case CHECKLIST, TAGLIST, FILES -> typed("array").items(typed("string"));
-                    case GROUP -> object(field.children());
-                    case LIST -> typed("array").items(object(field.children()));
-                    case TEXT, SEPARATOR -> throw new IllegalArgumentException(field.path() + " has no value");
-                };
+        Schema<?> schema = switch (field.type()) {
+            case TEXTFIELD, TEXTAREA, SELECT, RADIO -> typed("string");
+            case DATE -> typed("string").format("date");
+            case NUMBER -> typed("number");
+            case CHECKBOX -> typed("boolean");
+            case CHECKLIST, TAGLIST, FILES -> typed("array").items(typed("string"));
+            case GROUP -> object(field.children());
+            case LIST -> typed("array").items(object(field.children()));
+            case TEXT, SEPARATOR -> throw new IllegalArgumentException(field.path() + " has no value");
+        };
         if (!field.required()) {
             schema.addType("null");
         }

@@ -47,12 +47,18 @@ record FormCommandHandler<S, R>(
         if (question != null) {
             model.addAttribute("consequences", definition.command().consequences(visit.subject, visit.target));
         }
-        return pages.submit(visit.layout, visit.form, upload, model, question, data -> forms.submit(
-                        definition,
-                        visit.target,
-                        new FormDataRequest(data, null),
-                        (subject, result) -> definition.redirect(subject, result, visit.target))
-                .send(flash));
+        return pages.submit(
+                visit.layout,
+                visit.form,
+                upload,
+                model,
+                question,
+                data -> forms.submit(
+                                definition,
+                                visit.target,
+                                new FormDataRequest(data, null),
+                                (subject, result) -> definition.redirect(subject, result, visit.target))
+                        .send(flash));
     }
 
     /** Redraws the fields after an answer that other fields depend on. */

@@ -77,8 +77,7 @@ public class StartDrafts {
 
     Optional<Stored> find(PreparedForm form) {
         UUID person = currentUser.person();
-        return jdbc.sql(
-                        """
+        return jdbc.sql("""
                         SELECT data, merge_state, saved_at, version FROM inbox_start_draft
                         WHERE person = ? AND form = ? AND topic = ?
                         """)
@@ -185,8 +184,7 @@ public class StartDrafts {
     }
 
     void write(String form, String topic, ObjectNode data, @Nullable String mergeState, @Nullable FormVersion version) {
-        jdbc.sql(
-                        """
+        jdbc.sql("""
                         INSERT INTO inbox_start_draft (person, form, topic, data, saved_at, merge_state, version)
                         VALUES (?, ?, ?, ?, ?, ?, ?)
                         ON CONFLICT (person, form, topic) DO UPDATE SET data = excluded.data, saved_at = excluded.saved_at,

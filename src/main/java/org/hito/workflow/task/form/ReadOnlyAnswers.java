@@ -42,11 +42,11 @@ class ReadOnlyAnswers {
             for (FormField field : fields) {
                 source.field(field.key())
                         .filter(it -> !it.readonly() && sets(entry, it))
-                        .ifPresent(
-                                sourceField -> Optional.ofNullable(entry.data().get(field.key()))
-                                        .flatMap(it -> convert(it, sourceField, field))
-                                        .ifPresentOrElse(
-                                                it -> initial.set(field.key(), it), () -> initial.remove(field.key())));
+                        .ifPresent(sourceField -> Optional.ofNullable(
+                                        entry.data().get(field.key()))
+                                .flatMap(it -> convert(it, sourceField, field))
+                                .ifPresentOrElse(
+                                        it -> initial.set(field.key(), it), () -> initial.remove(field.key())));
             }
         }
     }

@@ -42,9 +42,10 @@ class RepeatedAnswers {
         history.current(task.form())
                 .filter(it -> !role.review())
                 .ifPresent(it -> initial.setAll(FormDataValidator.carriedOver(form.schema(), it)));
-        role.repeated().forEach((key, origin) -> history.current(origin, key)
-                .filter(it -> fits(form, key, it))
-                .ifPresentOrElse(it -> initial.set(key, it), () -> initial.remove(key)));
+        role.repeated()
+                .forEach((key, origin) -> history.current(origin, key)
+                        .filter(it -> fits(form, key, it))
+                        .ifPresentOrElse(it -> initial.set(key, it), () -> initial.remove(key)));
     }
 
     /** The sent answers, in which a repeated field that was left out or emptied has its earlier value. */
@@ -67,7 +68,8 @@ class RepeatedAnswers {
     private static boolean fits(DeployedForm form, String key, JsonNode answer) {
         Optional<FormField> choice =
                 form.schema().field(key).filter(it -> it.type() == FieldType.SELECT || it.type() == FieldType.RADIO);
-        return choice.stream().allMatch(it -> it.options().stream()
-                .anyMatch(option -> option.value().equals(answer.asString(""))));
+        return choice.stream()
+                .allMatch(it ->
+                        it.options().stream().anyMatch(option -> option.value().equals(answer.asString(""))));
     }
 }

@@ -13,7 +13,8 @@ import org.jspecify.annotations.Nullable;
  * @param about the initiative, body or firm that the form was opened for, or null for the community
  * @param chosen a record, such as a firm, that was chosen before opening the form, or null
  */
-public record StartFormSubject(@Nullable UUID about, @Nullable UUID chosen) {
+public record StartFormSubject(
+        @Nullable UUID about, @Nullable UUID chosen) {
 
     /** Reads what {@link #toString()} wrote. */
     public static StartFormSubject of(String text) {

@@ -25,7 +25,10 @@ public class LateInput {
      * @param input the parameters that send the answers again
      * @param correction the page that takes them as a correction, or null
      */
-    public record View(List<FormValue> answers, Map<String, List<String>> input, @Nullable String correction) {}
+    public record View(
+            List<FormValue> answers,
+            Map<String, List<String>> input,
+            @Nullable String correction) {}
 
     private final MyTasks myTasks;
     private final TaskForms forms;

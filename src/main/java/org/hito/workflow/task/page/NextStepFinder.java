@@ -120,9 +120,11 @@ public class NextStepFinder {
         Instant since = done.doneAt();
         // The holder of a seat does not see the work that their answer starts.
         List<TaskRow> opened = since == null || done.seat() != null ? List.of() : queries.openedAfter(done, since);
-        return opened.stream().findFirst().or(() -> open.stream()
-                .filter(it -> !ShippedModels.hasForm(it.form()))
-                .findFirst());
+        return opened.stream()
+                .findFirst()
+                .or(() -> open.stream()
+                        .filter(it -> !ShippedModels.hasForm(it.form()))
+                        .findFirst());
     }
 
     private boolean offered(TaskRow row) {

@@ -15,7 +15,8 @@ public interface TaskAside {
     record Section(String title, boolean open, List<Line> lines) {}
 
     /** @param path the link target, or null */
-    record Line(String text, @Nullable String note, @Nullable String path) {}
+    record Line(
+            String text, @Nullable String note, @Nullable String path) {}
 
     /**
      * What a module shows above a task's form, in place of a read-only field that says the same as text.

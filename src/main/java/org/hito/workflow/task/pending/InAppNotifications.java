@@ -32,7 +32,11 @@ public class InAppNotifications {
      * @param args may include {@code path}, the page that it is about if that is not the initiative's page
      */
     public record InAppNotification(
-            UUID id, String event, Map<String, Object> args, @Nullable UUID initiative, Instant at) {
+            UUID id,
+            String event,
+            Map<String, Object> args,
+            @Nullable UUID initiative,
+            Instant at) {
 
         /** Returns the page that it links to, or null. */
         public @Nullable String path() {
@@ -46,8 +50,7 @@ public class InAppNotifications {
         "initiative.delayed", "council.condition-due", "council.condition-lapsed", "council.review-due"
     };
 
-    private static final String STANDING =
-            """
+    private static final String STANDING = """
             CASE WHEN n.until IS NULL THEN n.at > :news OR n.event = ANY (:lasting) ELSE n.until > :now END
               AND NOT (n.event = ANY (:lasting)
                 AND EXISTS (SELECT 1 FROM initiative_view i WHERE i.id = n.initiative AND i.status = 'ON_HOLD' OFFSET 0))
@@ -73,8 +76,7 @@ public class InAppNotifications {
                SELECT first.id FROM %s CROSS JOIN LATERAL (
                  SELECT n.id FROM (SELECT * FROM inbox_notice n WHERE %s ORDER BY at DESC, id LIMIT (SELECT NULL::int)) AS n
                  WHERE %s AND %s ORDER BY n.at DESC, n.id LIMIT :limit) AS first
-               """
-                .formatted(held, of, mine, STANDING);
+               """.formatted(held, of, mine, STANDING);
     }
 
     private static final Duration NEWS = Duration.ofDays(30);
@@ -142,8 +144,7 @@ public class InAppNotifications {
      */
     @Transactional
     public void withdraw(String event, @Nullable UUID initiative, Map<String, String> args) {
-        jdbc.sql(
-                        """
+        jdbc.sql("""
                         DELETE FROM inbox_notice
                         WHERE event = :event AND initiative IS NOT DISTINCT FROM :initiative::uuid AND args::jsonb @> :args::jsonb
                         """)
@@ -164,8 +165,7 @@ public class InAppNotifications {
     /** Gives these recipients' notifications about a page a new end, and withdraws those of the others. Dismissals stay. */
     @Transactional
     public void keepOnly(Collection<String> keys, String event, String path, Instant until) {
-        jdbc.sql(
-                        """
+        jdbc.sql("""
                         WITH gone AS (DELETE FROM inbox_notice WHERE event = :event AND args::jsonb ->> 'path' = :path AND key <> ALL (:keys))
                         UPDATE inbox_notice SET until = :until WHERE event = :event AND args::jsonb ->> 'path' = :path AND key = ANY (:keys)
                         """)
@@ -196,8 +196,7 @@ public class InAppNotifications {
      */
     @Transactional
     public void replace(Collection<String> keys, String event, UUID initiative, List<Map<String, Object>> wanted) {
-        List<Map<String, Object>> existing = jdbc.sql(
-                        """
+        List<Map<String, Object>> existing = jdbc.sql("""
                         WITH gone AS (
                           DELETE FROM inbox_notice WHERE key = ANY (:keys) AND event = :event
                             AND initiative = :initiative AND args::jsonb <> ALL (:wanted::jsonb[]))
@@ -258,13 +257,11 @@ public class InAppNotifications {
     void dismiss(UUID notification) {
         Audience.PersonKeys personKeys = audience.of(currentUser.person());
         int dismissed = personKeys
-                .bind(jdbc.sql(
-                        """
+                .bind(jdbc.sql("""
                         INSERT INTO inbox_notice_dismissed (notice, person)
                         SELECT id, :person FROM inbox_notice WHERE id = :notice AND %s
                         ON CONFLICT (notice, person) DO UPDATE SET person = excluded.person
-                        """
-                                .formatted(personKeys.to("key"))))
+                        """.formatted(personKeys.to("key"))))
                 .param("notice", notification)
                 .update();
         if (dismissed == 0) {

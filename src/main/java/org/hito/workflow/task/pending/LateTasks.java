@@ -29,8 +29,7 @@ public class LateTasks {
     public record Late(
             String id, @Nullable UUID initiative, @Nullable UUID assignee, Instant due, List<String> audience) {}
 
-    private static final String LATE =
-            """
+    private static final String LATE = """
             SELECT t.id, t.initiative, t.assignee, t.due,
               ARRAY(SELECT a.key FROM inbox_audience a WHERE a.task = t.id) AS audience
             FROM inbox_task t WHERE t.state = 'OPEN' AND NOT t.held AND t.seat IS NULL

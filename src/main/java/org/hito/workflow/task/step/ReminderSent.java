@@ -12,4 +12,9 @@ import org.jspecify.annotations.Nullable;
  * @param path a page that the recipients may open
  */
 public record ReminderSent(
-        String definition, String element, UUID initiative, @Nullable String task, Set<UUID> recipients, String path) {}
+        String definition,
+        String element,
+        UUID initiative,
+        @Nullable String task,
+        Set<UUID> recipients,
+        String path) {}

@@ -41,8 +41,7 @@ public class TasksOfProcess {
 
     /** Tasks of an element, oldest first; cancelled ones are left out. */
     public List<TaskTrace> at(String processInstance, String element) {
-        return jdbc.sql(
-                        """
+        return jdbc.sql("""
                         SELECT id, element, state = 'OPEN' AS open, seat, assignee, created, done_by, done_at FROM inbox_task
                         WHERE process_instance = ? AND element = ? AND state <> 'CANCELLED' ORDER BY created, id
                         """)
@@ -56,8 +55,7 @@ public class TasksOfProcess {
 
     /** Who did the tasks of these processes, in the order in which they first did. Ballots and opinions are left out. */
     public List<Performer> performers(Collection<String> processInstances) {
-        return jdbc.sql(
-                        """
+        return jdbc.sql("""
                         SELECT process_instance, element, done_by AS person FROM inbox_task
                         WHERE process_instance = ANY (?) AND state = 'DONE' AND done_by IS NOT NULL AND seat IS NULL
                         GROUP BY 1, 2, 3 ORDER BY min(done_at), 3
@@ -85,8 +83,7 @@ public class TasksOfProcess {
     }
 
     public Set<String> keysIn(Collection<UUID> initiatives) {
-        return jdbc.sql(
-                        """
+        return jdbc.sql("""
                         SELECT business_key FROM inbox_entry WHERE initiative = ANY (:initiatives)
                         UNION SELECT business_key FROM inbox_task WHERE initiative = ANY (:initiatives) AND state = 'OPEN'
                         """)

@@ -32,7 +32,12 @@ class ClaimedTaskApi {
      * @param may {@code release}, if the user may give the task back to its other holders
      */
     record ClaimedTask(
-            String id, String name, String assignee, Instant created, @Nullable Instant due, List<String> may) {}
+            String id,
+            String name,
+            String assignee,
+            Instant created,
+            @Nullable Instant due,
+            List<String> may) {}
 
     private final TaskOperations tasks;
     private final TaskNames names;

@@ -26,7 +26,12 @@ class InAppNotificationApi {
      */
     @Schema(name = "NoticeJson")
     record NotificationJson(
-            UUID id, String event, String text, @Nullable UUID initiative, @Nullable String path, OffsetDateTime at) {}
+            UUID id,
+            String event,
+            String text,
+            @Nullable UUID initiative,
+            @Nullable String path,
+            OffsetDateTime at) {}
 
     private final InAppNotifications inAppNotifications;
     private final MessageFormatter messageFormatter;

@@ -52,7 +52,9 @@ class CommentPeriodMailTest {
         mailbox.sendReminders();
         mailbox.sendReminders();
 
-        assertThat(mailbox.of(council.chair())).hasSize(before + 1).last().satisfies(it -> assertThat(it.plain())
-                .contains("/minutes/" + minutes));
+        assertThat(mailbox.of(council.chair()))
+                .hasSize(before + 1)
+                .last()
+                .satisfies(it -> assertThat(it.plain()).contains("/minutes/" + minutes));
     }
 }

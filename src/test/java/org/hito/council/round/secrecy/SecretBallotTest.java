@@ -145,9 +145,11 @@ class SecretBallotTest {
                 .as("what was voted before it was replaced")
                 .isEmpty();
         List<String> rows = holding(words);
-        assertThat(rows).isNotEmpty().allSatisfy(row -> assertThat(tellsOfAll(row, words) || !names(row, council))
-                .as(row)
-                .isTrue());
+        assertThat(rows)
+                .isNotEmpty()
+                .allSatisfy(row -> assertThat(tellsOfAll(row, words) || !names(row, council))
+                        .as(row)
+                        .isTrue());
         assertThat(records.compare())
                 .filteredOn(it -> it.stream().equals("initiative:" + council.initiative()))
                 .isEmpty();
@@ -388,15 +390,10 @@ class SecretBallotTest {
         SingleConnectionDataSource one = new SingleConnectionDataSource(url, ownerName, ownerPassword, true);
         try {
             JdbcClient owner = JdbcClient.create(one);
-            return owner
-                    .sql(
-                            """
+            return owner.sql("""
                             SELECT format('%I.%I', schemaname, tablename) FROM pg_tables
                             WHERE schemaname NOT IN ('pg_catalog', 'information_schema')
-                            """)
-                    .query(String.class)
-                    .list()
-                    .stream()
+                            """).query(String.class).list().stream()
                     .flatMap(table -> owner
                             .sql("SELECT '" + table + " ' || t::text FROM " + table + " t WHERE t::text LIKE ANY (?)")
                             .param(patterns)

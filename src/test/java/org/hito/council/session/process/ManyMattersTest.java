@@ -40,9 +40,10 @@ class ManyMattersTest {
         FormField items = fewer.schema().field("items").orElseThrow();
         assertThat(items.options()).isEqualTo(waiting.subList(0, 2));
         assertThat(items.help()).isEqualTo("Dos de tres");
-        assertThat(List.of(fewer.initial(), fewer.data())).allSatisfy(it -> assertThat(it.get("items"))
-                .extracting(JsonNode::asString)
-                .containsExactly("a"));
+        assertThat(List.of(fewer.initial(), fewer.data()))
+                .allSatisfy(it -> assertThat(it.get("items"))
+                        .extracting(JsonNode::asString)
+                        .containsExactly("a"));
         assertThat(ticked.get("items")).hasSize(2);
     }
 }

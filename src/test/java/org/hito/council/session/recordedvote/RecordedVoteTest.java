@@ -473,9 +473,11 @@ class RecordedVoteTest {
     }
 
     private List<String> notices(UUID person) {
-        return fixture.as(person, () -> notifications.mine(20).stream()
-                .map(InAppNotifications.InAppNotification::event)
-                .toList());
+        return fixture.as(
+                person,
+                () -> notifications.mine(20).stream()
+                        .map(InAppNotifications.InAppNotification::event)
+                        .toList());
     }
 
     private JsonNode read() {

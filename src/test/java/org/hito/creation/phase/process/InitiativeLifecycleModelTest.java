@@ -53,10 +53,14 @@ class InitiativeLifecycleModelTest {
     void phasesAndCouncil() {
         standIns = ModelStubs.deploy(STAND_INS);
         ModelEngine.delegate("beginOperationDelegate", execution -> operationsBegun++);
-        ModelEngine.delegate("suspendWorkDelegate", execution -> below(execution.getProcessInstanceId())
-                .forEach(instance -> runtimeService().suspendProcessInstanceById(instance.getId())));
-        ModelEngine.delegate("resumeWorkDelegate", execution -> below(execution.getProcessInstanceId())
-                .forEach(instance -> runtimeService().activateProcessInstanceById(instance.getId())));
+        ModelEngine.delegate(
+                "suspendWorkDelegate",
+                execution -> below(execution.getProcessInstanceId())
+                        .forEach(instance -> runtimeService().suspendProcessInstanceById(instance.getId())));
+        ModelEngine.delegate(
+                "resumeWorkDelegate",
+                execution -> below(execution.getProcessInstanceId())
+                        .forEach(instance -> runtimeService().activateProcessInstanceById(instance.getId())));
         ModelEngine.date("holdUntilDate", execution -> Date.from(Instant.parse("2030-09-01T05:00:00Z")));
     }
 

@@ -90,8 +90,9 @@ final class PhaseModelDriver {
                 .processInstanceId(phase.getId())
                 .initializeFormKeys()
                 .list();
-        assertThat(tasks).isNotEmpty().allMatch(task -> task.getTaskDefinitionKey()
-                .equals("UserTask_ReworkStep"));
+        assertThat(tasks)
+                .isNotEmpty()
+                .allMatch(task -> task.getTaskDefinitionKey().equals("UserTask_ReworkStep"));
         assertThat(tasks).extracting(task -> task.getCamundaFormRef().getKey()).containsExactlyInAnyOrder(forms);
         tasks.forEach(task -> complete(task));
     }

@@ -251,14 +251,12 @@ class ActionLinksTest {
                 201,
                 post("/api/initiatives/" + stage.initiative() + "/indicators")
                         .contentType("application/json")
-                        .content(
-                                """
+                        .content("""
                                 {"data":{"subject":"INITIATIVE","name":"%s","unit":"talleres","direction":"UP","area":"FIRMS",
                                 "level":"FINAL","source":"Censo","responsible":"%s","frequency":"YEARLY","known":"YES",
                                 "baseline":7,"baselineDate":"2025-12-31","baselineSource":"Censo",
                                 "targets":[{"value":90,"by":"2199-01-01"}]}}
-                                """
-                                        .formatted(name, JsonPath.<String>read(form, "$.data.responsible")))
+                                """.formatted(name, JsonPath.<String>read(form, "$.data.responsible")))
                         .with(as.person(stage.director())));
     }
 

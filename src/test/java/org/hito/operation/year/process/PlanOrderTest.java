@@ -14,13 +14,10 @@ class PlanOrderTest {
     @ParameterizedTest
     @CsvSource({"2027-12-31, false", "2028-01-01, true", "2027-01-01, false"})
     void rejectsAnActionThatStartsBeforeItsPredecessorEnds(String start, boolean right) {
-        var rows = new JsonMapper()
-                .readTree(
-                        """
+        var rows = new JsonMapper().readTree("""
                         [{"name":"Red","start":"%s","end":"2028-02-15","waitsFor":"2"},
                          {"name":"Exportar","start":"2027-01-01","end":"2027-12-31"}]
-                        """
-                                .formatted(start));
+                        """.formatted(start));
 
         List<FieldError> wrong = PlanYearHandler.dependencyErrors(rows);
 

@@ -103,8 +103,7 @@ class PublicPageWebTest {
     void theWayToJoinCanBeAWebAddress() {
         Stage stage = fixture.registered();
         String versions = "/initiatives/" + stage.initiative() + "/publications";
-        String data =
-                """
+        String data = """
                 "about":"Telas","next":"Una feria","join":"Inscríbase","contact":"taller@ejemplo.org","joinUrl":"%s"
                 """;
 
@@ -214,12 +213,9 @@ class PublicPageWebTest {
     }
 
     private static MockHttpServletRequestBuilder prepared(Stage stage, String text) {
-        return sent(
-                "/api/initiatives/" + stage.initiative() + "/publications",
-                """
+        return sent("/api/initiatives/" + stage.initiative() + "/publications", """
                 "about":"%s","next":"Una feria","join":"Escríbanos","contact":"taller@ejemplo.org","figures":[]
-                """
-                        .formatted(text));
+                """.formatted(text));
     }
 
     private static MockHttpServletRequestBuilder decided(String task, String data) {

@@ -130,9 +130,11 @@ class OutdatedReviewsIT extends ReleaseTestBase {
     @Test
     void aReviewThatSentTheWorkBackOpensAgainOnlyOnce() {
         creation.workUntil(stage, "fiscal");
-        creation.work(stage, data -> data.put("reviewDecision", "SEND_BACK")
-                .put("reviewReason", "Falta precisar la apuesta")
-                .remove("approvalReason"));
+        creation.work(
+                stage,
+                data -> data.put("reviewDecision", "SEND_BACK")
+                        .put("reviewReason", "Falta precisar la apuesta")
+                        .remove("approvalReason"));
         correctHypothesis("Otra apuesta");
 
         send(409, stage.director(), "/api/tasks/" + review().path("task").asString() + "/ask-again");

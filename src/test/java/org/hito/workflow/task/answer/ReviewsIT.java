@@ -66,9 +66,7 @@ class ReviewsIT extends ReleaseTestBase {
     void theDossierHasEveryMembersAnswerAndNoMemberReadsAnothers() {
         activateUnchecked(new ChangedProcess(PHASE)
                 .step(FIRST, "review", "camunda:candidateGroups=\"director,professional\"")
-                .replace(
-                        "Flow_FormulateHypothesis_AssessEnvironment</bpmn:outgoing>\n</bpmn:userTask>",
-                        """
+                .replace("Flow_FormulateHypothesis_AssessEnvironment</bpmn:outgoing>\n</bpmn:userTask>", """
                         Flow_FormulateHypothesis_AssessEnvironment</bpmn:outgoing>
                         <bpmn:multiInstanceLoopCharacteristics>
                           <bpmn:loopCardinality>2</bpmn:loopCardinality>
@@ -151,8 +149,7 @@ class ReviewsIT extends ReleaseTestBase {
 
     @Test
     void theMilestoneSaysWhichTaskItsVoteWaitsFor() {
-        String side =
-                """
+        String side = """
                 <bpmn:userTask id="Side" name="Explicar la demora" camunda:formRef="review"
                     camunda:formRefBinding="deployment" camunda:candidateGroups="professional"/>
                 <bpmn:sequenceFlow id="ToSide" sourceRef="Timer" targetRef="Side"/>
@@ -191,10 +188,7 @@ class ReviewsIT extends ReleaseTestBase {
                         .step(after, "review-" + process.split("/")[1], DIRECTOR)
                         .files()));
         files.computeIfPresent(
-                "forms/operation/review-operating-year.form",
-                (name, form) -> form.replace(
-                        "\"components\": [",
-                        """
+                "forms/operation/review-operating-year.form", (name, form) -> form.replace("\"components\": [", """
                         "components": [{"id": "Field_0", "type": "filepicker", "key": "files", "label": "Soporte"},
                         """));
         activate(files);
@@ -272,8 +266,7 @@ class ReviewsIT extends ReleaseTestBase {
                   <bpmn:timerEventDefinition><bpmn:timeDuration>P5D</bpmn:timeDuration></bpmn:timerEventDefinition>
                 </bpmn:boundaryEvent>
                 <bpmn:sequenceFlow id="Past%1$s" sourceRef="After%1$s" targetRef="UserTask_%2$s"/>
-                """
-                .formatted(step, next);
+                """.formatted(step, next);
     }
 
     private void fire(Stage stage, String timer) {
