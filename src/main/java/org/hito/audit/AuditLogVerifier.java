@@ -33,7 +33,7 @@ public class AuditLogVerifier {
         public List<Run> runs() {
             List<Run> runs = new ArrayList<>();
             for (Problem it : problems) {
-                Run last = runs.isEmpty() ? null : runs.get(runs.size() - 1);
+                Run last = runs.isEmpty() ? null : runs.getLast();
                 if (last != null && last.flaw == it.flaw && last.to + 1 == it.seq) {
                     runs.set(runs.size() - 1, new Run(last.from, it.seq, it.flaw));
                 } else {

@@ -130,7 +130,7 @@ class ChainedAuditLog implements AuditLog, AuditLog.EngineHistory {
         }
 
         void attach(EngineRow row) {
-            (entries.size() == written ? unattached : entries.get(entries.size() - 1).engine).add(row);
+            (entries.size() == written ? unattached : entries.getLast().engine).add(row);
         }
 
         void write() {
@@ -160,7 +160,7 @@ class ChainedAuditLog implements AuditLog, AuditLog.EngineHistory {
         }
 
         private List<EngineRow> lastRows() {
-            return entries.isEmpty() ? new ArrayList<>() : entries.get(entries.size() - 1).engine;
+            return entries.isEmpty() ? new ArrayList<>() : entries.getLast().engine;
         }
 
         @Override

@@ -108,7 +108,7 @@ class DemoBodies {
                 Target.of(body),
                 new AddSeat.NewSeat(position, seat.institution(), Sector.valueOf(seat.sector())));
         List<Seat> seats = bodies.seats(body);
-        UUID id = seats.get(seats.size() - 1).id();
+        UUID id = seats.getLast().id();
         FirmPost post = seat.post() == null ? null : FirmPost.valueOf(seat.post());
         commands.run(
                 GiveSeat.class,

@@ -149,7 +149,7 @@ public record ListLayout(List<List<Column>> lines, List<FormField> folded, boole
                 lines.add(new ArrayList<>());
                 used = 0;
             }
-            lines.get(lines.size() - 1).add(column);
+            lines.getLast().add(column);
             used += column.width == LINE ? room : column.width;
         }
         return lines;

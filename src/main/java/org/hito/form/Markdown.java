@@ -70,7 +70,7 @@ public final class Markdown {
                         ? Block.Kind.BULLETS
                         : number.matches() ? Block.Kind.NUMBERS : Block.Kind.PARAGRAPH;
                 if (here == Block.Kind.PARAGRAPH && !lines.isEmpty()) {
-                    lines.set(lines.size() - 1, lines.get(lines.size() - 1) + " " + content);
+                    lines.set(lines.size() - 1, lines.getLast() + " " + content);
                     continue;
                 }
                 if (here != kind && !lines.isEmpty()) {

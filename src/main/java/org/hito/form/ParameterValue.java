@@ -57,7 +57,7 @@ final class ParameterValue {
         if (entered.isEmpty()) {
             return NODES.booleanNode(false);
         }
-        String text = entered.get(entered.size() - 1);
+        String text = entered.getLast();
         return switch (text) {
             case "true", "on" -> NODES.booleanNode(true);
             case "false" -> NODES.booleanNode(false);

@@ -147,7 +147,7 @@ public class LiveDiagram {
     /** What happened at one step of a process. */
     public Step step(Lifecycle lifecycle, String process, String element) {
         List<ProcessNode> ancestry = navigation.ancestry(lifecycle, process);
-        ProcessNode node = ancestry.get(ancestry.size() - 1);
+        ProcessNode node = ancestry.getLast();
         Models.Step step = steps(node)
                 .filter(it -> it.id().equals(element))
                 .findFirst()
@@ -164,7 +164,7 @@ public class LiveDiagram {
 
     /** A phase that the council returned runs again with only its reopened steps. The others still count as done. */
     private static List<ProcessNode> withEarlierRounds(List<ProcessNode> ancestry) {
-        ProcessNode node = ancestry.get(ancestry.size() - 1);
+        ProcessNode node = ancestry.getLast();
         if (ancestry.size() == 1 || !node.definition().startsWith("phase-")) {
             return List.of(node);
         }
@@ -179,7 +179,7 @@ public class LiveDiagram {
         return rounds.stream()
                 .filter(it -> it.visits().containsKey(step.id()))
                 .reduce((earlier, later) -> later)
-                .orElse(rounds.get(rounds.size() - 1));
+                .orElse(rounds.getLast());
     }
 
     private ProcessFacts facts(Lifecycle lifecycle, ProcessNode node) {

@@ -159,7 +159,7 @@ class OutboxProcessor {
                         language,
                         List.copyOf(news.values()),
                         Objects.requireNonNull(news.get(notificationKinds.mostUrgent(notified)))),
-                notified.get(notified.size() - 1).at(),
+                notified.getLast().at(),
                 now);
         notified.forEach(it -> notifications.add(it.id(), reader.id(), mail, now));
     }

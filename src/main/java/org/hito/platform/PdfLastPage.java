@@ -48,7 +48,7 @@ final class PdfLastPage {
     /** The pixels that each page must give to the last one, or zero if that is full enough. */
     private static long shortfall(Box root) {
         List<PageBox> pages = root.getLayer().getPages();
-        PageBox last = pages.get(pages.size() - 1);
+        PageBox last = pages.getLast();
         double height = last.getBottom() - last.getTop();
         double used = root.getAbsY() + root.getHeight() - last.getTop();
         if (pages.size() == 1 || pages.size() > MAX_PAGES || used >= MIN_FILL * height) {

@@ -35,7 +35,7 @@ final class PdfTableStarts {
         if (tables.stream().allMatch(it -> startsOnOnePage(it, pages))) {
             return page;
         }
-        PageBox last = pages.get(pages.size() - 1);
+        PageBox last = pages.getLast();
         int pageHeight = (last.getBottom() - last.getTop()) / DOTS;
         Iterator<Box> measured = tables.iterator();
         return MARKED.matcher(page).replaceAll(it -> {

@@ -271,7 +271,7 @@ public class RequestViews implements ApiView<Request, RequestViews.RequestDetail
                 request.grounds(),
                 follows
                         ? answers.about(request.id().toString())
-                        : documents.steps(shown.get(shown.size() - 1).paper()),
+                        : documents.steps(shown.getLast().paper()),
                 shown.stream().map(it -> vote(request, it, follows)).toList(),
                 summary.outcomeText(),
                 summary.councilDecision(),

@@ -130,7 +130,7 @@ public class PastVersions {
     }
 
     private static Version last(List<Version> versions) {
-        return versions.get(versions.size() - 1);
+        return versions.getLast();
     }
 
     private static Kind kind(Source source) {

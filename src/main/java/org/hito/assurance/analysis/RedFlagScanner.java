@@ -177,7 +177,7 @@ class RedFlagScanner {
             if (System.nanoTime() - begin > atMost.toNanos()) {
                 return false;
             }
-            after = done.get(done.size() - 1);
+            after = done.getLast();
         }
     }
 }

@@ -53,7 +53,7 @@ public record Finding(
 
     @JsonProperty
     public Status status() {
-        return steps.isEmpty() ? Status.OPEN : steps.get(steps.size() - 1).act().then;
+        return steps.isEmpty() ? Status.OPEN : steps.getLast().act().then;
     }
 
     /** Whether the person owns the finding or has answered it. */

@@ -141,7 +141,7 @@ public final class LiveTable implements Aspect {
      * @param values needed only if other constants share the prefix
      */
     public LiveTable labelled(String prefix, Enum<?>... values) {
-        String code = columns.get(columns.size() - 1).name();
+        String code = columns.getLast().name();
         codes.put(code, new Codes(prefix, Stream.of(values).map(Enum::name).toList()));
         return add(new LiveColumn(
                 code + "Label",

@@ -80,7 +80,7 @@ class MilestoneReader implements SubmissionReader {
         if (submitted.isEmpty()) {
             return Optional.empty();
         }
-        FrozenDossier current = submitted.get(submitted.size() - 1);
+        FrozenDossier current = submitted.getLast();
         if (!current.item().equals(item.id())) {
             rounds.requireDocumentAccess(current.item());
         }

@@ -30,7 +30,7 @@ public record RestrictedDocuments(List<SubmittedMatter> items) {
             @Nullable String phase) {}
 
     public boolean all() {
-        return !items.isEmpty() && items.get(items.size() - 1).recused();
+        return !items.isEmpty() && items.getLast().recused();
     }
 
     RestrictedDocuments withoutRevisions() {

@@ -78,7 +78,7 @@ public class SessionAuditWriter {
 
     private static boolean isRemote(SessionSeat seat) {
         List<AttendancePeriod> stays = seat.attendancePeriods();
-        return !stays.isEmpty() && stays.get(stays.size() - 1).remote();
+        return !stays.isEmpty() && stays.getLast().remote();
     }
 
     public void relocated(Session session, SessionMode mode, String place) {

@@ -72,8 +72,7 @@ public record SessionSeat(
 
     /** How the seat last attended, even if the attendee has left. */
     public AttendanceChoice lastChoice() {
-        return AttendanceChoice.of(
-                mode, !stays.isEmpty() && stays.get(stays.size() - 1).remote());
+        return AttendanceChoice.of(mode, !stays.isEmpty() && stays.getLast().remote());
     }
 
     /** Returns the periods of attendance. Older sessions stored only the last one. */
@@ -116,7 +115,7 @@ public record SessionSeat(
         if (corrected.isEmpty()) {
             return with(AttendanceMode.ABSENT, null, null, null, List.of());
         }
-        AttendancePeriod last = corrected.get(corrected.size() - 1);
+        AttendancePeriod last = corrected.getLast();
         return with(last.mode(), last.person(), corrected.get(0).from(), last.until(), List.copyOf(corrected));
     }
 

@@ -48,7 +48,7 @@ public class Dossiers {
 
     static List<Step> steps(List<FormEntry> inPhase) {
         return FormEntry.versions(inPhase).stream()
-                .map(all -> new Step(all.get(all.size() - 1), List.copyOf(all.subList(0, all.size() - 1))))
+                .map(all -> new Step(all.getLast(), List.copyOf(all.subList(0, all.size() - 1))))
                 .toList();
     }
 

@@ -28,7 +28,7 @@ record PhaseTasks(List<TaskRow> all) {
 
     /** A task of the current instance. An open one is preferred, because a migration updates only their definitions. */
     TaskRow current() {
-        return open().findFirst().orElseGet(() -> all.get(all.size() - 1));
+        return open().findFirst().orElseGet(() -> all.getLast());
     }
 
     private Stream<TaskRow> open() {

@@ -63,7 +63,7 @@ record Placement(int width, int height, List<Zone> zones, List<Card> cards) {
         if (!content.in(Role.SUPPORT).isEmpty()) {
             int top = bottom + (1 + spacing.slack()) * PITCH;
             List<Card> band = band(content, order.apply(Role.SUPPORT), top + HEADING + INSET, spacing);
-            bottom = band.get(band.size() - 1).area().bottom() + INSET + spacing.slack() * PITCH;
+            bottom = band.getLast().area().bottom() + INSET + spacing.slack() * PITCH;
             zones.add(new Zone(Role.SUPPORT, new Area(0, top, spacing.width(), bottom - top), spacing.margin()));
             cards.addAll(band);
         }

@@ -14,6 +14,6 @@ record Route(Connection connection, List<Corner> corners) {
     }
 
     Corner end() {
-        return corners.get(corners.size() - 1);
+        return corners.getLast();
     }
 }

@@ -82,7 +82,7 @@ record RescheduledItem(
     /** The reason for the latest move. */
     @Nullable
     String grounds() {
-        return moves.get(moves.size() - 1).grounds();
+        return moves.getLast().grounds();
     }
 
     /** A date that was missed and then moved stays an alert until the work is done. Its extent counts from the missed date. */

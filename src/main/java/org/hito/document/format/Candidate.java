@@ -53,7 +53,7 @@ public record Candidate(String name, String label, InputStreamSource content, in
         if (steps.stream().anyMatch(it -> it.strip().equals(".."))) {
             throw unsafePath(path);
         }
-        return new Candidate(steps.get(steps.size() - 1).strip(), labelOf(path), unpacked, depth + 1, inspection);
+        return new Candidate(steps.getLast().strip(), labelOf(path), unpacked, depth + 1, inspection);
     }
 
     /** Checks this file, and again under its second name if that has another extension. */

@@ -49,7 +49,7 @@ final class FileChecks {
     }
 
     private void mark(Mark sum) {
-        if (!marks.get(marks.size() - 1).equals(sum)) {
+        if (!marks.getLast().equals(sum)) {
             marks.add(sum);
         }
     }

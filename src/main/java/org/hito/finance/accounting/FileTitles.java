@@ -46,7 +46,7 @@ final class FileTitles {
                 .sorted()
                 .toList();
         if (days.size() > 1) {
-            return new DateRange(days.get(0), days.get(days.size() - 1));
+            return new DateRange(days.get(0), days.getLast());
         }
         if (days.size() == 1) {
             // A single date is that of the cut-off or of the printing.

@@ -185,7 +185,7 @@ final class RowDoubts {
     private void findClosingBalance(List<FileRow> chosen, Set<Integer> proven) {
         List<FileRow> rows = chosen.stream().filter(it -> !mayNotCount(it)).toList();
         if (rows.size() > 2) {
-            FileRow last = rows.get(rows.size() - 1);
+            FileRow last = rows.getLast();
             BigDecimal net = CashTotal.of(rows.subList(0, rows.size() - 1)).net();
             if (net.signum() != 0 && net.compareTo(last.cash().net()) == 0 && !proven.contains(last.number())) {
                 uncounted.add(last.number());

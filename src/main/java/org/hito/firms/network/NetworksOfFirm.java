@@ -75,7 +75,7 @@ class NetworksOfFirm implements OrganisationProfileSource {
                 .filter(one -> one.firm().id().equals(firm))
                 .toList();
         FirmNetwork.Member last =
-                here.stream().filter(one -> one.until() == null).findFirst().orElseGet(() -> here.get(here.size() - 1));
+                here.stream().filter(one -> one.until() == null).findFirst().orElseGet(() -> here.getLast());
         String since = dateFormatter.day(last.since());
         return new Line(
                 it.name(),

@@ -58,7 +58,7 @@ public class DiagramNavigation {
     /** The latest of the {@link #roots}. */
     public ProcessNode root(Lifecycle lifecycle) {
         List<ProcessNode> roots = roots(lifecycle);
-        return roots.get(roots.size() - 1);
+        return roots.getLast();
     }
 
     /**
@@ -166,7 +166,7 @@ public class DiagramNavigation {
 
     /** Returns when the last process began: when it left its start event, which happens at once. */
     private static Instant began(List<ProcessNode> ancestry) {
-        return ancestry.get(ancestry.size() - 1).visits().values().stream()
+        return ancestry.getLast().visits().values().stream()
                 .map(it -> Objects.requireNonNullElse(it.firstLeft(), it.lastEntered()))
                 .min(Comparator.naturalOrder())
                 .orElseThrow(DiagramNavigation::notFound);

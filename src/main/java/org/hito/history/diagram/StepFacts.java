@@ -62,6 +62,6 @@ public record StepFacts(List<StepRun> runs, List<String> people, List<StepDecisi
     }
 
     public @Nullable StepDecision lastDecision() {
-        return decisions.isEmpty() ? null : decisions.get(decisions.size() - 1);
+        return decisions.isEmpty() ? null : decisions.getLast();
     }
 }

@@ -162,7 +162,7 @@ class ProfileSettings {
                                 COUNTRIES.stream()
                                         .map(it -> new SettingChoice(
                                                 it,
-                                                new Locale("", it).getDisplayCountry(LocaleContextHolder.getLocale()))),
+                                                Locale.of("", it).getDisplayCountry(LocaleContextHolder.getLocale()))),
                                 Stream.of(new SettingChoice(CommunityProfile.NO_COUNTRY, null)))
                         .toList();
             }

@@ -58,7 +58,7 @@ class WebhookDeliveryQueue {
     }
 
     private void enqueue(Webhook webhook, List<Event> events) {
-        if (!webhooks.advance(webhook, events.get(events.size() - 1).position())) {
+        if (!webhooks.advance(webhook, events.getLast().position())) {
             return;
         }
         Instant now = clock.instant();

@@ -177,7 +177,7 @@ final class DiagramCanvas {
     static List<Point> corners(List<Point> route) {
         List<Point> corners = new ArrayList<>(List.of(route.get(0)));
         for (int i = 1; i < route.size(); i++) {
-            if (i == route.size() - 1 || !isStraight(corners.get(corners.size() - 1), route.get(i), route.get(i + 1))) {
+            if (i == route.size() - 1 || !isStraight(corners.getLast(), route.get(i), route.get(i + 1))) {
                 corners.add(route.get(i));
             }
         }

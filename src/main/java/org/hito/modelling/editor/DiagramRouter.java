@@ -137,8 +137,8 @@ final class DiagramRouter {
                 == 1) {
             return segments;
         }
-        Rectangle nearEnd = grown(new Rectangle(route.get(route.size() - 1)), LABEL_WIDTH);
-        return List.of(segments.get(segments.size() - 1).intersection(nearEnd));
+        Rectangle nearEnd = grown(new Rectangle(route.getLast()), LABEL_WIDTH);
+        return List.of(segments.getLast().intersection(nearEnd));
     }
 
     private static Stream<Rectangle> placesAround(Rectangle box, int width, int height) {

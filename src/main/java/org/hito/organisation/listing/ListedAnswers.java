@@ -25,7 +25,7 @@ final class ListedAnswers {
     private record Step(String businessKey, String form, String partOf, List<List<Row>> versions) {
 
         List<Row> newest() {
-            return versions.get(versions.size() - 1);
+            return versions.getLast();
         }
 
         Stream<Row> allRows() {
@@ -53,7 +53,7 @@ final class ListedAnswers {
         Map<String, Step> byKey = new LinkedHashMap<>();
         for (List<FormEntry> versions : FormEntry.versions(
                 entries.stream().filter(it -> ParticipantList.isIn(it.form())).toList())) {
-            FormEntry last = versions.get(versions.size() - 1);
+            FormEntry last = versions.getLast();
             // The step's form never showed an imported list, so nobody has removed its rows.
             List<List<Row>> rows = versions.stream()
                     .filter(it -> !it.isImported() || it.equals(last))

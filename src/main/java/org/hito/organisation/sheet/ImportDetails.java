@@ -120,7 +120,7 @@ public class ImportDetails {
     }
 
     private List<ImportDetailTable.Row> next(OrganisationImport file, List<ImportDetailTable.Row> rows) {
-        return details.withCodes(file.id(), rows.get(rows.size() - 1).line());
+        return details.withCodes(file.id(), rows.getLast().line());
     }
 
     private List<UUID> ownInitiatives() {

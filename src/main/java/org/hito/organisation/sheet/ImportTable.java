@@ -203,7 +203,7 @@ class ImportTable {
         List<ImportLine> batch = lines(id, lineFilter, 0, BATCH, parsed);
         while (!batch.isEmpty()) {
             work.accept(batch);
-            batch = lines(id, lineFilter, batch.get(batch.size() - 1).number(), BATCH, parsed);
+            batch = lines(id, lineFilter, batch.getLast().number(), BATCH, parsed);
         }
     }
 

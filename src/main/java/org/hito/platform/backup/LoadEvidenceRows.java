@@ -28,7 +28,7 @@ record LoadEvidenceRows(BackupFile file, boolean withContent, Consumer<String> p
                 if (values.size() != columns.size()) {
                     throw new IOException(table.file() + " is damaged");
                 }
-                String sha256 = values.get(values.size() - 1);
+                String sha256 = values.getLast();
                 copy.write(line.substring(0, line.length() - sha256.length()).getBytes(StandardCharsets.UTF_8));
                 OutputStream content = HexOutput.begin(copy);
                 boolean intact = file.evidence().read(sha256, withContent ? content : OutputStream.nullOutputStream());

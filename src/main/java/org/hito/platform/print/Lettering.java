@@ -57,7 +57,7 @@ public record Lettering(double size, boolean bold) {
             }
             List<String> pieces = width(word) <= width ? List.of(word) : pieces(word, width);
             lines.addAll(pieces.subList(0, pieces.size() - 1));
-            line = pieces.get(pieces.size() - 1);
+            line = pieces.getLast();
         }
         lines.add(line);
         return List.copyOf(lines);

@@ -54,7 +54,7 @@ public record Outline(List<Step> steps) {
             path.lineTo(start.getX(), start.getY());
             path.quadTo(corner.getX(), corner.getY(), end.getX(), end.getY());
         }
-        Point2D last = points.get(points.size() - 1);
+        Point2D last = points.getLast();
         path.lineTo(last.getX(), last.getY());
         return of(path);
     }

@@ -52,7 +52,7 @@ public record GateProgress(List<GateStep> legs) {
             case HERE -> status.name();
             case AHEAD -> "PENDING";
         };
-        return new GateStep(gate, place, shown, here.isEmpty() ? null : here.get(here.size() - 1), here.size());
+        return new GateStep(gate, place, shown, here.isEmpty() ? null : here.getLast(), here.size());
     }
 
     private static Place place(Gate gate, Gate now, ProjectStatus status) {

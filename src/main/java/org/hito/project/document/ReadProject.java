@@ -110,7 +110,7 @@ public class ReadProject {
             return live;
         }
         List<ProjectSheet> sheets = access.sheets(project);
-        String latest = sheets.get(sheets.size() - 1).content();
+        String latest = sheets.getLast().content();
         return CouncilProjectView.of(live, json.readValue(latest, ProjectView.class), sheets);
     }
 

@@ -101,7 +101,7 @@ public class RouteToGateDecider {
      */
     private boolean alreadyAdvised(Project project) {
         List<GateDecision> decided = decisions.of(project.id());
-        if (decided.isEmpty() || !decided.get(decided.size() - 1).staysAtGate()) {
+        if (decided.isEmpty() || !decided.getLast().staysAtGate()) {
             return false;
         }
         Instant stageBegan = decided.stream()

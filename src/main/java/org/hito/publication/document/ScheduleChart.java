@@ -92,7 +92,7 @@ final class ScheduleChart {
                 pages.add(new ArrayList<>());
                 height = HEADER;
             }
-            pages.get(pages.size() - 1).add(bar);
+            pages.getLast().add(bar);
             height += bar.height();
         }
         return pages;

@@ -59,7 +59,7 @@ public record PublicIndicator(
     }
 
     public Value last() {
-        return measured.get(measured.size() - 1);
+        return measured.getLast();
     }
 
     /** The target that is next after the last measurement, else the last one, or null. */
@@ -67,7 +67,7 @@ public record PublicIndicator(
         return targets.stream()
                 .filter(it -> !it.on().isBefore(last().on()))
                 .findFirst()
-                .orElse(targets.isEmpty() ? null : targets.get(targets.size() - 1));
+                .orElse(targets.isEmpty() ? null : targets.getLast());
     }
 
     public PublicIndicatorChart picture() {

@@ -34,7 +34,7 @@ public record Indicator(
     public static final String TYPE = "indicator";
 
     public Series running() {
-        return series.get(series.size() - 1);
+        return series.getLast();
     }
 
     public @Nullable Baseline baseline() {

@@ -153,7 +153,7 @@ public class RateIndicators {
     /** @param ended the date as of which it is rated, or null for today */
     private RatedIndicator read(
             Indicator indicator, List<Measurement> measured, Decisions.Table table, @Nullable LocalDate ended) {
-        Measurement newest = measured.isEmpty() ? null : measured.get(measured.size() - 1);
+        Measurement newest = measured.isEmpty() ? null : measured.getLast();
         Measurement last = newest != null
                         && newest.series() == indicator.running().number()
                         && !indicator.precedesBaseline(newest.on())

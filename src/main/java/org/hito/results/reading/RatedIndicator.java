@@ -51,6 +51,6 @@ public record RatedIndicator(
         return targets.stream()
                 .filter(it -> !it.by().isBefore(day))
                 .findFirst()
-                .orElse(targets.isEmpty() ? null : targets.get(targets.size() - 1));
+                .orElse(targets.isEmpty() ? null : targets.getLast());
     }
 }

@@ -34,7 +34,7 @@ public record ImportTarget(String key, Message label, List<ImportField> fields, 
                                 .orElse(null));
             }
             if (keys.get(column) == null && parts.size() > 1) {
-                keys.set(column, headings.find(parts.get(parts.size() - 1).text()));
+                keys.set(column, headings.find(parts.getLast().text()));
             }
         }
         return keys;

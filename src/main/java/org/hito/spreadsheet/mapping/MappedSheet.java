@@ -349,7 +349,7 @@ public final class MappedSheet {
     String span(List<Integer> columns) {
         return columns.size() <= ColumnGroup.MAX_LISTED
                 ? names(columns)
-                : name(columns.get(0)) + " … " + name(columns.get(columns.size() - 1));
+                : name(columns.get(0)) + " … " + name(columns.getLast());
     }
 
     private String name(int column) {

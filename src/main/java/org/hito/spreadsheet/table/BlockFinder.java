@@ -114,11 +114,10 @@ final class BlockFinder {
             if (!subtitle && parts.isEmpty()) {
                 return List.of();
             }
-            if (subtitle
-                    && (parts.isEmpty() || !parts.get(parts.size() - 1).data().isEmpty())) {
+            if (subtitle && (parts.isEmpty() || !parts.getLast().data().isEmpty())) {
                 parts.add(new Part(new ArrayList<>(), headings, new ArrayList<>()));
             }
-            Part last = parts.get(parts.size() - 1);
+            Part last = parts.getLast();
             (subtitle ? last.titles() : last.data()).add(row);
         }
         parts.removeIf(it -> it.data().stream().allMatch(row -> row.filled() < 2));

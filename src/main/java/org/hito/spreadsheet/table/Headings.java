@@ -87,7 +87,7 @@ final class Headings {
     }
 
     private static String last(List<Cell> parts) {
-        return parts.isEmpty() ? "" : parts.get(parts.size() - 1).text();
+        return parts.isEmpty() ? "" : parts.getLast().text();
     }
 
     private static String join(List<Cell> parts) {

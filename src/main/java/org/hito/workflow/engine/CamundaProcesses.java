@@ -230,7 +230,7 @@ class CamundaProcesses implements Processes {
     @Override
     public Optional<ProcessNode> node(String process, String businessKey) {
         List<ProcessNode> nodes = tree.single(process, businessKey);
-        return nodes.isEmpty() ? Optional.empty() : Optional.of(nodes.get(nodes.size() - 1));
+        return nodes.isEmpty() ? Optional.empty() : Optional.of(nodes.getLast());
     }
 
     private List<String> below(String rootProcess, String businessKey) {

@@ -39,7 +39,7 @@ final class EngineTimeZones {
             while (tasks.next()) {
                 LocalDateTime written = tasks.getObject(1, LocalDateTime.class);
                 ZoneId zone = zone(written, tasks.getObject(2, LocalDateTime.class), likely);
-                if (spells.isEmpty() || !spells.get(spells.size() - 1).zone.equals(zone)) {
+                if (spells.isEmpty() || !spells.getLast().zone.equals(zone)) {
                     spells.add(new ZonePeriod(written, zone));
                 }
             }

@@ -132,7 +132,7 @@ final class PastedTable {
         List<Sheet.Line> top = new ArrayList<>(
                 rows.stream().filter(it -> numbers.contains(it.number())).toList());
         List<Sheet.Line> lines = new ArrayList<>(sheet.lines());
-        while (top.size() > 1 && knownHeadings(top.get(top.size() - 1).cells()) == 0) {
+        while (top.size() > 1 && knownHeadings(top.getLast().cells()) == 0) {
             lines.add(0, top.remove(top.size() - 1));
         }
         if (top.size() > 1 || knownHeadings(top.get(0).cells()) <= 1) {

@@ -116,7 +116,7 @@ final class ProcessPaths {
         Deque<List<String>> paths = new ArrayDeque<>(List.of(List.of(from)));
         while (!paths.isEmpty()) {
             List<String> path = paths.poll();
-            String last = path.get(path.size() - 1);
+            String last = path.getLast();
             if (goals.contains(last)) {
                 return Optional.of(path);
             }

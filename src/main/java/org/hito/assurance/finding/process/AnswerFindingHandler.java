@@ -32,8 +32,7 @@ class AnswerFindingHandler implements FormHandler<AnswerFindingForm> {
         ObjectNode data = json.createObjectNode().put("finding", it.words());
         return it.steps().isEmpty()
                 ? new FormPrefill(data, Map.of(), Map.of("missing", "=true"))
-                : FormPrefill.of(data.put(
-                        "missing", it.steps().get(it.steps().size() - 1).words()));
+                : FormPrefill.of(data.put("missing", it.steps().getLast().words()));
     }
 
     @Override

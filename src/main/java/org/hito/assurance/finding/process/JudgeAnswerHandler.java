@@ -36,7 +36,7 @@ class JudgeAnswerHandler implements FormHandler<JudgeAnswerForm> {
         Finding it = findings.ofTask(task.businessKey());
         return FormPrefill.of(json.createObjectNode()
                 .put("finding", it.words())
-                .put("answer", it.steps().get(it.steps().size() - 1).words()));
+                .put("answer", it.steps().getLast().words()));
     }
 
     @Override

@@ -252,7 +252,7 @@ public class MinutesPdf {
                 : minutes.approval().at();
         return minutes.signatures().isEmpty()
                 ? approved
-                : minutes.signatures().get(minutes.signatures().size() - 1).at();
+                : minutes.signatures().getLast().at();
     }
 
     private static UUID id(Minutes minutes, String variant) {

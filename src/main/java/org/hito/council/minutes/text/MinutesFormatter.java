@@ -98,7 +98,7 @@ public record MinutesFormatter(
         if (items.size() < 2) {
             return String.join("", items);
         }
-        String last = items.get(items.size() - 1);
+        String last = items.getLast();
         return message(
                 I_SOUND.matcher(last).lookingAt() ? "and.before-i" : "and",
                 String.join(", ", items.subList(0, items.size() - 1)),

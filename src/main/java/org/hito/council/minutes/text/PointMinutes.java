@@ -121,7 +121,7 @@ public final class PointMinutes {
                 .collect(Collectors.joining(" "));
         if (!whole && item.kind() == ItemKind.MILESTONE) {
             // The text of a milestone ends with what the council is asked to do.
-            quoted += " […] " + lines.get(lines.size() - 1);
+            quoted += " […] " + lines.getLast();
         }
         String request = quoted.isEmpty() ? "" : formatter.message("summary.request", formatter.quote(quoted));
         return List.of(whole ? request : (request + " " + formatter.message("asked.in-annex")).strip());

@@ -121,7 +121,7 @@ class DossierPages {
         }
         return dossier.submitted() != null
                 ? dossier.round()
-                : submissions.get(submissions.size() - 1).round();
+                : submissions.getLast().round();
     }
 
     /** The running phase; else the last that was submitted; else the first that may be read. */

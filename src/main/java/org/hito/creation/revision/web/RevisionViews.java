@@ -91,7 +91,7 @@ class RevisionViews implements ApiView<StrategyRevision, RevisionJson> {
     /** @param chosen the submission to show, or null for the newest state */
     RevisionView page(Initiative initiative, StrategyRevision revision, @Nullable RevisionSubmission chosen) {
         List<RevisionSubmission> submissions = revisions.submissions(initiative, revision);
-        RevisionSubmission last = submissions.isEmpty() ? null : submissions.get(submissions.size() - 1);
+        RevisionSubmission last = submissions.isEmpty() ? null : submissions.getLast();
         RevisionSubmission submission = chosen == null ? last : chosen;
         Optional<RevisionChanges> submitted = Optional.ofNullable(submission).flatMap(comparison::of);
         Optional<Round> round = submission == null

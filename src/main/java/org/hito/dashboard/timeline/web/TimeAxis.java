@@ -57,7 +57,7 @@ final class TimeAxis {
         int step = STEPS.stream()
                 .filter(it -> months / it <= MOST_TICKS)
                 .findFirst()
-                .orElse(STEPS.get(STEPS.size() - 1));
+                .orElse(STEPS.getLast());
         List<Tick> ticks = new ArrayList<>();
         for (LocalDate month = first; month.isBefore(last); month = month.plusMonths(step)) {
             ticks.add(new Tick(at(month), month, share(first, month) <= LAST_NAME));

@@ -134,7 +134,7 @@ public final class AnswerHistory {
 
     /** The changes that the newest entry has made to the answers of other forms. */
     public List<ReplacedAnswer> replacedByNewest() {
-        FormEntry newest = entries.get(entries.size() - 1);
+        FormEntry newest = entries.getLast();
         return changes.stream()
                 .filter(it -> it.cause().equals(newest) && !it.step().form().equals(newest.form()))
                 .map(Change::answer)

@@ -59,7 +59,7 @@ public record FormEntry(
 
     /** The last of each step's {@link #versions}. */
     public static List<FormEntry> latest(List<FormEntry> entries) {
-        return versions(entries).stream().map(it -> it.get(it.size() - 1)).toList();
+        return versions(entries).stream().map(it -> it.getLast()).toList();
     }
 
     FormEntry with(ObjectNode answers) {

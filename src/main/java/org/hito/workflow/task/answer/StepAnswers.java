@@ -106,7 +106,7 @@ public class StepAnswers {
     /** The same, from these entries of the record. */
     public DoneStep currentStart(List<FormEntry> all) {
         List<FormEntry> versions = FormEntry.versions(all).get(0);
-        FormEntry start = versions.get(versions.size() - 1);
+        FormEntry start = versions.getLast();
         return of(List.of(start.with(reviews.history(all).current(start.form()).orElse(start.data()))), all)
                 .get(0);
     }
