@@ -1,14 +1,13 @@
 import { createHash, randomUUID } from "node:crypto";
 import { spawnSync } from "node:child_process";
-import { existsSync, mkdirSync, readFileSync, readdirSync, rmSync, statSync, writeFileSync } from "node:fs";
+import { existsSync, globSync, mkdirSync, readFileSync, readdirSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { basename, delimiter, dirname, extname, join, relative, resolve } from "node:path";
-import { fileURLToPath } from "node:url";
 import { setFlagsFromString } from "node:v8";
 import { brotliCompressSync, constants, gzipSync } from "node:zlib";
 import { withLock } from "./lock.mjs";
 import { notices } from "./notices.mjs";
 
-const here = dirname(fileURLToPath(import.meta.url));
+const here = import.meta.dirname;
 const root = resolve(here, "../../..");
 const clients = join(root, "src/test/clients");
 
@@ -166,18 +165,10 @@ function usedWords() {
 }
 
 function files(folder, ending) {
-  if (!existsSync(folder)) {
-    return [];
-  }
-  return readdirSync(folder, { withFileTypes: true })
-    .sort((a, b) => (a.name < b.name ? -1 : 1))
-    .flatMap((entry) => {
-      if (entry.name === "node_modules") {
-        return [];
-      }
-      const path = join(folder, entry.name);
-      return entry.isDirectory() ? files(path, ending) : entry.name.endsWith(ending) ? [path] : [];
-    });
+  return globSync(`**/*${ending}`, { cwd: folder, exclude: ["**/node_modules"], withFileTypes: true })
+    .filter((entry) => entry.isFile())
+    .map((entry) => join(entry.parentPath, entry.name))
+    .sort();
 }
 
 async function bundleScript(esbuild, entry) {

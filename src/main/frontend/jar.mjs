@@ -5,7 +5,7 @@ const END_OF_DIRECTORY = Buffer.from("PK\x05\x06", "latin1");
 const DIRECTORY_ENTRY = 0x02014b50;
 const STORED = 0;
 
-/** Returns the texts of a jar's entries whose names pass the test. Node has no zip reader; the offsets are those of the zip format. */
+/** Returns the texts of a jar's entries whose names pass the test. Node's zip reader is experimental; the offsets are those of the zip format. */
 export function textsInJar(file, wanted) {
   const zip = readFileSync(file);
   const texts = [];

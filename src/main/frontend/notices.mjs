@@ -1,10 +1,9 @@
 // Collects the licence notices of everything that Hito bundles, from the libraries themselves.
 import { existsSync, readFileSync, readdirSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
-import { fileURLToPath } from "node:url";
 import { textsInJar } from "./jar.mjs";
 
-const here = dirname(fileURLToPath(import.meta.url));
+const here = import.meta.dirname;
 const read = (...path) => readFileSync(join(...path), "utf8");
 const supplement = JSON.parse(read(here, "licences/supplement.json"));
 
