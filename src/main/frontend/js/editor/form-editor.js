@@ -4,7 +4,7 @@ import { canvas as container, markChanged, page, start, translate } from "./page
 import { bindPanel, isProtected } from "./panel.js";
 
 /** The library's palette and panel cannot be translated and offer much that Hito rejects, so the page has its own. */
-const withoutPanel = { propertiesPanel: ["value", { attachTo() {}, registerProvider() {} }] };
+const withoutPanel = { propertiesPanel: ["value", { registerProvider() {}, getProviders: () => [] }] };
 const editor = new FormEditor({ container, additionalModules: [withoutPanel] });
 const modeling = editor.get("modeling");
 const registry = editor.get("formFieldRegistry");

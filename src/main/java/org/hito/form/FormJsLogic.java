@@ -1,6 +1,8 @@
 package org.hito.form;
 
+import camundajar.impl.scala.Product;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 import org.camunda.feel.syntaxtree.Conjunction;
 import org.camunda.feel.syntaxtree.Disjunction;
 import org.camunda.feel.syntaxtree.Exp;
@@ -42,9 +44,17 @@ record FormJsLogic(Function<Exp, @Nullable Object> engine) {
             boolean listIsMissing = in.test() instanceof UnaryTestExpression list
                     && list.exp() instanceof Ref
                     && engine.apply(list.exp()) == null;
-            return listIsMissing ? null : Boolean.TRUE.equals(engine.apply(in));
+            boolean cannotCompare = hasBound(in.test()) && engine.apply(in.x()) == null;
+            return listIsMissing || cannotCompare ? null : Boolean.TRUE.equals(engine.apply(in));
         }
         return engine.apply(part);
+    }
+
+    /** Whether the test has a range or a comparison. A missing answer is neither inside nor outside it. */
+    private static boolean hasBound(Object test) {
+        return test instanceof Product part
+                && (part.productPrefix().matches("ConstRange|Input(Less|Greater).*")
+                        || IntStream.range(0, part.productArity()).anyMatch(it -> hasBound(part.productElement(it))));
     }
 
     /** @param decisive the value of one side that settles the result: false for "and", true for "or" */

@@ -41,7 +41,16 @@ class HideConditionsInFormJsTest {
             "string length(%s) = 0",
             "string length(%s) > 1");
     private static final List<String> OF_NUMBER = List.of(
-            "%s = 0", "%s != 5", "%s > 2", "%s <= 5", "%s >= -1", "%s in [1..5]", "%s in (0..5)", "%s in (0, 5)");
+            "%s = 0",
+            "%s != 5",
+            "%s > 2",
+            "%s <= 5",
+            "%s >= -1",
+            "%s in [1..5]",
+            "%s in (0..5)",
+            "%s in (0, 5)",
+            "%s in (> 2)",
+            "%s in (0, [2..3])");
     private static final List<String> OF_CHOICE =
             List.of("%s = \"A\"", "%s != \"A\"", "%s = \"\"", "%s != \"\"", "%s in (\"A\", \"B\")");
     private static final List<String> OF_LIST =
