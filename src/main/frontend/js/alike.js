@@ -3,7 +3,7 @@ const LIKE = "[data-alike]";
 // In a show of hands, what goes with a vote is that member's own words.
 const PERSONAL = "[data-show-of-hands] [data-depends-on$='.vote']";
 
-for (const event of ["htmx:afterSwap", "hito:rows", "hito:shown"]) {
+for (const event of ["htmx:after:settle", "hito:rows", "hito:shown"]) {
   document.addEventListener(event, offer);
 }
 offer();

@@ -1,4 +1,3 @@
-import htmx from "htmx.org";
 import "./form-patch.js"; // first, because it has to see the fields as the server rendered them
 import "./submit-check.js"; // before the scripts that take a form for submitted
 import "./alike.js";
@@ -11,6 +10,7 @@ import "./double-click.js";
 import "./confirm.js";
 import "./copy.js";
 import "./file-size.js";
+import "./fragments.js";
 import "./frame.js";
 import "./list-paste.js";
 import "./list-order.js";
@@ -29,15 +29,6 @@ import "./row-edit.js";
 import "./search.js";
 import "./steps.js";
 import "./text-length.js";
-import { csrf } from "./csrf.js";
 
-document.addEventListener("htmx:configRequest", (event) => Object.assign(event.detail.headers, csrf()));
-document.addEventListener("htmx:afterSwap", (event) => focusSummary(event.detail.target));
-focusSummary(document);
-
-/** After a refusal the reader starts at the list of what to mend. */
-function focusSummary(place) {
-  place.querySelector?.("[role=alert][tabindex]:not([autofocus])")?.focus();
-}
-
-window.htmx = htmx;
+// After a refusal the reader starts at the list of what to mend.
+document.querySelector("[role=alert][tabindex]:not([autofocus])")?.focus();

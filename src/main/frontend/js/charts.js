@@ -5,7 +5,7 @@ Chart.register(BarController, BarElement, CategoryScale, Filler, LinearScale, Li
 const drawn = new Map();
 document.addEventListener("hito:theme", redraw);
 window.matchMedia("(prefers-color-scheme: dark)").addEventListener("change", redraw);
-document.addEventListener("htmx:load", drawAll);
+document.addEventListener("htmx:after:process", drawAll);
 document.fonts.ready.then(drawAll);
 
 function redraw() {

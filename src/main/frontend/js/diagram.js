@@ -10,7 +10,7 @@ const READABLE_SCALE = 0.785;
 const HISTORY_MARGIN = 64;
 
 const shown = new WeakSet();
-document.addEventListener("htmx:load", showAll);
+document.addEventListener("htmx:after:process", showAll);
 showAll();
 
 function showAll() {
@@ -109,7 +109,7 @@ function connect(viewer, place) {
     });
   }
   const panel = place.querySelector("#step-panel");
-  panel?.addEventListener("htmx:afterSwap", () => panel.scrollIntoView({ block: "nearest" }));
+  panel?.addEventListener("htmx:after:settle", () => panel.scrollIntoView({ block: "nearest" }));
   viewer.on("element.click", ({ element: chosen }) => line(chosen.id)?.click());
   viewer.on("element.hover", ({ element: under }) => line(under.id)?.classList.add("is-lit"));
   viewer.on("element.out", ({ element: left }) => line(left.id)?.classList.remove("is-lit"));

@@ -53,7 +53,5 @@ function show(form, fresh) {
   // One filter can narrow the choices of another.
   for (const select of form.querySelectorAll("select:not(:focus)")) select.replaceWith(fresh.elements[select.name] ?? select);
   form.querySelector("[role=status]")?.replaceChildren(count ?? "");
-  const main = document.querySelector("main");
-  htmx.process(main);
-  htmx.trigger(main, "htmx:load");
+  htmx.process(document.querySelector("main"));
 }

@@ -1,6 +1,6 @@
 // Adds "select all" to lists with bulk actions, and enables their buttons only when a row is selected.
 const enhanceAll = () => document.querySelectorAll("[data-select-all][hidden]").forEach(enhance);
-document.addEventListener("htmx:load", enhanceAll);
+document.addEventListener("htmx:after:process", enhanceAll);
 enhanceAll();
 
 function enhance(all) {

@@ -7,7 +7,7 @@ const near = new IntersectionObserver(
   { rootMargin: "200px" },
 );
 
-document.addEventListener("htmx:load", watch);
+document.addEventListener("htmx:after:process", watch);
 watch();
 
 function watch() {

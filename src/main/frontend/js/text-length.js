@@ -18,7 +18,7 @@ document.addEventListener("input", ({ target: field }) => {
 });
 document.addEventListener("reset", ({ target: form }) => setTimeout(() => checkAll(form)));
 document.addEventListener("hito:rows", ({ target }) => checkAll(target));
-document.addEventListener("htmx:afterSwap", ({ target }) => checkAll(target));
+document.addEventListener("htmx:after:settle", ({ target }) => checkAll(target));
 window.addEventListener("pageshow", () => checkAll(document));
 
 function checkAll(place) {

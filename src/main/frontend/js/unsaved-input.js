@@ -48,8 +48,8 @@ document.getElementById("unsent")?.addEventListener("submit", async (event) => {
 });
 
 /** A part of the page that reloads itself must not lead away to the sign-in. */
-document.addEventListener("htmx:beforeOnLoad", (event) => {
-  if (event.detail.xhr.status === 401 && (hasUnsavedInput() || document.querySelector("form[data-autosave-url]"))) {
+document.addEventListener("htmx:before:response", (event) => {
+  if (event.detail.ctx.response.status === 401 && (hasUnsavedInput() || document.querySelector("form[data-autosave-url]"))) {
     event.preventDefault();
   }
 });

@@ -3,6 +3,8 @@ package org.hito.browser;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Page;
+import com.microsoft.playwright.Route;
+import java.util.ArrayList;
 import java.util.List;
 import org.hito.browser.Visitor.Screen;
 import org.hito.council.round.CouncilFixture;
@@ -72,6 +74,67 @@ class OpenVotePageIT {
                     .singleElement()
                     .satisfies(it -> assertThat(it.grounds()).isEqualTo(reason));
         }
+    }
+
+    @Test
+    void anErrorResponseLeavesTheCountInPlace() {
+        String count = page.innerText("#count");
+        page.route(
+                "**/count",
+                it -> it.fulfill(new Route.FulfillOptions().setStatus(503).setBody("<p>Fuera de servicio</p>")));
+
+        poll();
+
+        assertThat(page.innerText("#count")).isEqualTo(count);
+    }
+
+    @Test
+    void anEndedSessionLeadsToTheSignIn() {
+        page.context().clearCookies();
+
+        poll();
+
+        page.waitForURL("**/sign-in*");
+        assertThat(page.locator("#count").count()).isZero();
+    }
+
+    @Test
+    void anEndedSessionLeavesATypedBallotInPlace() {
+        typeGrounds();
+        page.context().clearCookies();
+        List<String> dialogs = new ArrayList<>();
+        page.onDialog(it -> dialogs.add(it.type()));
+
+        poll();
+
+        assertThat(page.inputValue(GROUNDS)).isEqualTo("Faltan las cifras");
+        assertThat(dialogs).isEmpty();
+    }
+
+    /** Without the Navigation API, as in the oldest supported Safari and Firefox, an anchor fires popstate. */
+    @Test
+    void goingBackFromAnAnchorLeavesATypedBallotInPlace() {
+        page.addInitScript("Object.defineProperty(window, 'navigation', { value: undefined })");
+        chair.perform(page::reload);
+        typeGrounds();
+        poll();
+
+        chair.perform(() -> page.locator("a.skip").press("Enter"));
+        page.evaluate("window.samePage = true");
+        chair.perform(page::goBack);
+
+        assertThat(page.evaluate("window.samePage")).isEqualTo(true);
+        assertThat(page.inputValue(GROUNDS)).isEqualTo("Faltan las cifras");
+    }
+
+    private void typeGrounds() {
+        chair.press("input[name=vote][value=REJECT]");
+        page.fill(GROUNDS, "Faltan las cifras");
+    }
+
+    /** Fires the event of htmx's timer. */
+    private void poll() {
+        chair.perform(() -> page.waitForResponse("**/count", () -> page.dispatchEvent("#count", "every")));
     }
 
     @Test

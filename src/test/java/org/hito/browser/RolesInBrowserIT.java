@@ -59,6 +59,11 @@ class RolesInBrowserIT {
             assertThat(director.page.locator(".drawing text:text-is('Situación deseada')"))
                     .hasCount(1);
             assertThat(director.page.locator("#component-title")).hasText("Laboratorio de ensayos");
+            assertThat(director.path()).contains("view=SHOULD_BE");
+            director.page.evaluate("history.back()");
+            assertThat(director.page.locator(".drawing text:text-is('Situación deseada')"))
+                    .hasCount(0);
+            assertThat(director.page.locator("#component-title")).hasText("Laboratorio de ensayos");
             director.assertNoPageProblems();
         }
     }

@@ -20,7 +20,7 @@ class Traffic {
     /** A script may still start a navigation, and the browser reports that late. */
     private static final int MILLIS_AFTER_ACTION = 100;
 
-    /** A new page only starts requests of its own. This covers the 20 ms that htmx takes to settle. */
+    /** A new page only starts requests of its own. This covers the timer with which htmx starts. */
     private static final int MILLIS_AFTER_LOAD = 25;
 
     private final Page page;

@@ -93,7 +93,7 @@ class RoundPages {
         pageModel.fill(round, model);
         model.addAttribute("justEnded", true);
         response.setHeader("HX-Retarget", "#page");
-        response.setHeader("HX-Reswap", "outerHTML show:window:top");
+        response.setHeader("HX-Reswap", "outerHTML scroll:top scrollTarget:window");
         return "council/round :: #page";
     }
 
