@@ -64,10 +64,13 @@ function radar(ink, max) {
 }
 
 function bars(ink) {
+  // Whole amounts in pesos are wider than the space between two ticks.
+  const compact = new Intl.NumberFormat(document.documentElement.lang, { notation: "compact", maximumSignificantDigits: 3 });
+  const ticks = { maxTicksLimit: 5, callback: (value) => compact.format(value) };
   return {
     type: "bar",
     indexAxis: "y",
-    scales: { x: { beginAtZero: true, grid: { color: ink.rule }, border: { display: false }, ticks: { maxTicksLimit: 5 } }, y: { grid: { display: false }, border: { color: ink.rule } } },
+    scales: { x: { beginAtZero: true, grid: { color: ink.rule }, border: { display: false }, ticks }, y: { grid: { display: false }, border: { color: ink.rule } } },
     dataset: { backgroundColor: ink.brand, borderRadius: 4, maxBarThickness: 26 },
   };
 }
