@@ -141,10 +141,18 @@ public class PdfPrinter {
             document.addPage(sheet);
             return sheet;
         });
-        builder.withHtmlContent(page, null);
+        builder.withHtmlContent(withNumericEscapes(page), null);
         PdfBoxRenderer renderer = builder.buildPdfRenderer();
         renderer.layout();
         return renderer;
+    }
+
+    /** The JDK's parser refuses a document with more than 100,000 named escapes, but not with numeric ones. */
+    private static String withNumericEscapes(String page) {
+        return page.replace("&amp;", "&#38;")
+                .replace("&quot;", "&#34;")
+                .replace("&lt;", "&#60;")
+                .replace("&gt;", "&#62;");
     }
 
     /** An image embedded in the template is not an external resource. */

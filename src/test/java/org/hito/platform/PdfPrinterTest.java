@@ -153,11 +153,16 @@ class PdfPrinterTest {
     }
 
     @Test
+    void aLongDocumentCanHaveAnyNumberOfEscapedCharacters() throws IOException {
+        assertThat(text("\"<I&D>\" ".repeat(21_000))).contains("\"<I&D>\"");
+    }
+
+    @Test
     void emojiCanBeExtractedFromThePdf() throws IOException {
         String words = "de acuerdo 👍 ✅ ❤ 🎉 listo";
 
         assertThat(text(words)).contains(words);
-        assertThat(text("\uD83E\uDEF6")).as("newer than Java 17").contains("\uD83E\uDEF6");
+        assertThat(text("\uD83E\uDEF6")).contains("\uD83E\uDEF6");
         assertThat(text("❤️ 👍🏽 👩‍🌾 🇨🇴 así")).doesNotContain("\uFFFD").contains("así");
     }
 

@@ -57,7 +57,10 @@ public final class XmlCheck extends DefaultHandler2 {
             SAXParser parser = factory.newSAXParser();
             parser.setProperty(XMLConstants.ACCESS_EXTERNAL_DTD, "");
             parser.setProperty("http://xml.org/sax/properties/lexical-handler", this);
-            // Newer JDKs count "&lt;" against these, and an invoice may hold another as escaped text.
+            // This class limits depth and names itself, and says so.
+            parser.setProperty("jdk.xml.maxElementDepth", "0");
+            parser.setProperty("jdk.xml.elementAttributeLimit", MAX_NAMES);
+            // The JDK counts "&lt;" against these, and an invoice may hold another as escaped text.
             parser.setProperty("jdk.xml.maxGeneralEntitySizeLimit", "0");
             parser.setProperty("jdk.xml.totalEntitySizeLimit", "0");
             return parser;
