@@ -56,7 +56,7 @@
     <nullaway.version>0.14.4</nullaway.version>
     <spotless.version>3.12.0</spotless.version>
     <palantir-java-format.version>2.103.0</palantir-java-format.version>
-    <keycloak.version>26.8.4</keycloak.version>
+    <keycloak.version>26.7.3</keycloak.version>
     <exec-maven-plugin.version>3.8.1</exec-maven-plugin.version>
     <checksum-maven-plugin.version>1.11</checksum-maven-plugin.version>
     <!-- the profiles at the end of this file override it on other platforms -->

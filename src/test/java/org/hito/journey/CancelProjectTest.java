@@ -136,7 +136,7 @@ class CancelProjectTest extends ProjectJourney {
                 .must(200);
 
         assertThat(page("council1", earlier))
-                .contains("impedimento en otro asunto")
+                .contains("impedimento en este asunto")
                 .doesNotContain("/projects/" + id);
         assertThat(page("council2", earlier)).contains(id + "/sheets/");
     }

@@ -164,7 +164,8 @@ class CheckFiguresTest {
                 .filter(it -> it.path("event").asString().contains("check"))
                 .toList();
 
-        assertThat(checks).hasSize(2).allSatisfy(it -> {
+        // Her history ends at the first check.
+        assertThat(checks).hasSize(1).allSatisfy(it -> {
             assertThat(it.path("event").asString()).isEqualTo("initiative.check-completed");
             assertThat(it.findValue("met")).isNull();
         });

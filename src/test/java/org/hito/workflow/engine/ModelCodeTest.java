@@ -41,6 +41,11 @@ import tools.jackson.databind.json.JsonMapper;
 @Timeout(20)
 class ModelCodeTest {
 
+    private static final Map<String, List<String>> ADDED_AT_RUN_TIME = Map.of(
+            "VoteOnMilestoneForm", List.of(BallotSteps.KEY, AdoptedConditions.KEY),
+            "ShowOfHandsForm", List.of(BallotSteps.KEY, AdoptedConditions.KEY, "sharedBy"),
+            "Hand", List.of(BallotSteps.KEY, "grounds", "conditions"));
+
     private static final Path COMPILED = Path.of("target/classes");
     private static final List<? extends Class<?>> CLASSES = classes();
     private static final Pattern BEAN = Pattern.compile("\\$\\{(\\w+)\\.(of|test)\\(execution\\)}");
@@ -137,14 +142,9 @@ class ModelCodeTest {
         Map<String, JsonNode> fields = fields(components);
         Map<String, RecordComponent> parts = Arrays.stream(type.getRecordComponents())
                 .collect(Collectors.toMap(RecordComponent::getName, part -> part));
-        if (Set.of("VoteOnMilestoneForm", "ShowOfHandsForm").contains(type.getSimpleName())) {
-            assertThat(parts.remove(BallotSteps.KEY))
-                    .as("the field that is added at run time")
-                    .isNotNull();
-        }
-        if (type.getSimpleName().equals("VoteOnMilestoneForm")) {
-            assertThat(parts.remove(AdoptedConditions.KEY))
-                    .as("the field that is added at run time")
+        for (String key : ADDED_AT_RUN_TIME.getOrDefault(type.getSimpleName(), List.of())) {
+            assertThat(parts.remove(key))
+                    .as("the field %s, which is added at run time", key)
                     .isNotNull();
         }
         assertThat(parts.keySet()).as(type.getName()).isEqualTo(fields.keySet());
