@@ -534,8 +534,7 @@ class RecordTamperingIT {
             actor_commitment | actor = (SELECT min(id::text)::uuid FROM actor) | kind = 'MONEY' AND NOT dropped
             council_session_seat | position = 'CHAIR' | position = 'MEMBER'
             council_item | kind = 'YEAR' | kind = 'PROJECT'
-            council_item | type = 'MOTION' | kind = 'PROJECT'
-            council_item | subject = id | kind = 'PROJECT'
+            council_item | type = 'MOTION' | type = 'ANNUAL_PLAN'
             council_round | tally = replace(tally, '"valid":', '"valid":1') | status = 'CLOSED'
             business_outcome | gained = gained + 1 | gained > 0
             council_session_point | status = 'NO_QUORUM' | status = 'DECIDED' AND session IN (SELECT id FROM council_session WHERE status = 'CLOSED')

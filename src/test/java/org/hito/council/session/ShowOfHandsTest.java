@@ -39,6 +39,8 @@ class ShowOfHandsTest extends SessionFixture {
         object(LILIANA, "Levanté la mano por devolver");
         assertThat(page(secretary, session + "/items/1/hands")).contains(HIS).doesNotContain("tantas como puestos");
         assertThat(page(secretary, session)).contains("Hay un voto objetado");
+        assertThat(page(council.chair(), session))
+                .contains("Levanté la mano por devolver", "se contará como está registrado");
         assertThat(page(member(RODRIGO), session)).contains(HIS);
 
         record(200, "'hands':[{'vote':'APPROVE'},{'vote':'RETURN'},{'vote':'RETURN'}],'grounds':'" + HERS + "'");

@@ -48,7 +48,11 @@ final class HandReasons {
         votes.forEach((row, vote) -> ballots.put(row, own(row, Vote.valueOf(vote))));
         share();
         if (errors.isEmpty()) {
-            ballots.forEach(this::checkComplete);
+            ballots.forEach((row, ballot) -> {
+                if (!ballot.equals(stored.get(row))) {
+                    checkComplete(row, ballot);
+                }
+            });
         }
     }
 
@@ -130,7 +134,9 @@ final class HandReasons {
 
     /** A row that follows the common vote shows no other field, so its error is on the vote. */
     private void checkComplete(int row, BallotContent ballot) {
-        boolean noGrounds = ballot.vote().needsGrounds() && ballot.grounds() == null;
+        // As on a member's own ballot, adopting conditions needs no reasons.
+        boolean onlyAdopts = !ballot.conditions().isEmpty() && adopted.containsAll(ballot.conditions());
+        boolean noGrounds = ballot.vote().needsGrounds() && ballot.grounds() == null && !onlyAdopts;
         if (noGrounds
                 || (ballot.vote() == Vote.APPROVE_WITH_CONDITIONS
                         && ballot.conditions().isEmpty())) {

@@ -198,8 +198,16 @@ class PointViews {
             Session session, AgendaPoint point, Round round, Map<UUID, PersonView> names, SessionRoles sessionRoles) {
         boolean readsBallots = contextLoader.of(round).readsBallots(round) && access.mayReadDocuments(point.item())
                 || sessionRoles.keeps();
+        // Only the chair can count despite an objection, so the chair must see it.
+        boolean readsObjected = sessionRoles.chairs() && access.mayReadDocuments(point.item());
         return point.hands().stream()
-                .map(hand -> hand(session, hand, round, names, sessionRoles.person(), readsBallots))
+                .map(hand -> hand(
+                        session,
+                        hand,
+                        round,
+                        names,
+                        sessionRoles.person(),
+                        readsBallots || (readsObjected && hand.objection() != null)))
                 .toList();
     }
 

@@ -206,8 +206,6 @@ class ProposedConditionTest {
                         Map.of(
                                 "everybody",
                                 "APPROVE_WITH_CONDITIONS",
-                                "grounds",
-                                "Falta el convenio",
                                 "adopt",
                                 List.of(id),
                                 "sharedBy",
