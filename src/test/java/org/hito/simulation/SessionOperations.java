@@ -89,6 +89,15 @@ final class SessionOperations {
                     .weight(4)
                     .essential()
                     .remedy(),
+            // Chance alone seldom gets from the attendance to a show of hands within one day.
+            onSession("/attendance", CONVENED)
+                    .with(SessionOperations::attendance)
+                    .then(post(POINT + "/open")
+                            .by(Who.SESSION_OFFICER)
+                            .where("point", WAITING.and(is("/heard", "false")))
+                            .then(disputed(post(POINT + "/show-of-hands").by(Who.SESSION_OFFICER))))
+                    .weight(6)
+                    .essential(),
             during("/agenda/approve").offeredAs("approve-agenda"),
             during("/officers").with(it -> Map.of("secretary", it.chamber.pick(Who.withRole(it.chamber, "SECRETARY")))),
             during("/remarks").by(Who.MEMBER).with(it -> Map.of("text", it.grounds())),
@@ -102,16 +111,7 @@ final class SessionOperations {
                     .where("point", WAITING)
                     .grounds(),
             showOfHands().with(it -> Map.of("data", Map.of("everybody", "APPROVE"))),
-            showOfHands()
-                    .with(SessionOperations::hands)
-                    .then(post(POINT + "/objections")
-                            .by("{seat/person}")
-                            .with(it -> Map.of("grounds", it.wordsOf(it.person())))
-                            .then(post(POINT + "/show-of-hands")
-                                    .by(Who.SESSION_OFFICER)
-                                    .with(SessionOperations::hands)))
-                    .weight(4)
-                    .essential(),
+            disputed(showOfHands()).weight(4).essential(),
             consent()
                     .then(post("/rounds/{round}/consent/objection")
                             .when(it -> it.chamber.chance(60))
@@ -191,6 +191,18 @@ final class SessionOperations {
 
     private static Operation showOfHands() {
         return during("/items/{point}/show-of-hands").where("point", OPEN.and(is("/heard", "false")));
+    }
+
+    /** A member objects to a recorded hand, and it is recorded again. */
+    private static Operation disputed(Operation showOfHands) {
+        return showOfHands
+                .with(SessionOperations::hands)
+                .then(post(POINT + "/objections")
+                        .by("{seat/person}")
+                        .with(it -> Map.of("grounds", it.wordsOf(it.person())))
+                        .then(post(POINT + "/show-of-hands")
+                                .by(Who.SESSION_OFFICER)
+                                .with(SessionOperations::hands)));
     }
 
     /** Fills in the empty rows and changes some others. One member's reasons may come as the shared text. */
