@@ -204,7 +204,13 @@ class RandomCouncilHistoriesIT {
 
         Minutes minutes = minutes();
         assertThat(minutes.chair()).as("%s", steps).isEqualTo(presided);
-        assertVotersAreNamed(minutes);
+        if (round().end().outcome() == null && round().tally().cast() > 0) {
+            assertThat(minutes.spanish().allStrings())
+                    .as("%s", steps)
+                    .anyMatch(it -> it.contains("no se revelan mientras el asunto no se decida"));
+        } else {
+            assertVotersAreNamed(minutes);
+        }
         assertThat(String.join(" ", minutes.spanish().allStrings()))
                 .as("%s", steps)
                 .contains(model.attended.stream().map(this::name).toList());
