@@ -100,7 +100,7 @@ class SmtpOAuth2IT {
         mailbox.setPassword("second");
         application().run(context -> {
             assertThat(assertFails(context, FailureReason.OAUTH2_REJECTED).detail())
-                    .contains("535")
+                    .contains("AuthenticationFailedException")
                     .doesNotContain("first.");
             issue("second");
             send(context);
