@@ -54,7 +54,7 @@ class StoryAndDiagramTest {
         List<JsonNode> items = story("auditor", "");
 
         assertThat(items)
-                .hasSizeBetween(24, 72)
+                .hasSizeBetween(24, 96)
                 .extracting(it -> it.path("day").asString())
                 .isSorted();
         assertThat(texts(items))

@@ -23,6 +23,7 @@ public class InitiativeStory {
                     Set.of(SharedAuditEvents.INITIATIVE_LAUNCHED),
                     CouncilEvents.EVENTS,
                     ProjectEvents.EVENTS,
+                    Renamings.EVENTS,
                     YearEvents.EVENTS)
             .flatMap(Set::stream)
             .collect(Collectors.toUnmodifiableSet());
@@ -33,6 +34,7 @@ public class InitiativeStory {
     private final CouncilEvents council;
     private final ProjectEvents projects;
     private final YearEvents years;
+    private final Renamings renamings;
 
     InitiativeStory(
             InitiativeAccess access,
@@ -40,26 +42,30 @@ public class InitiativeStory {
             LifeEvents life,
             CouncilEvents council,
             ProjectEvents projects,
-            YearEvents years) {
+            YearEvents years,
+            Renamings renamings) {
         this.access = access;
         this.history = history;
         this.life = life;
         this.council = council;
         this.projects = projects;
         this.years = years;
+        this.renamings = renamings;
     }
 
     /** Oldest first. Events of the same moment have the order of the audit log. */
     @Transactional(readOnly = true)
     public List<StoryLine> of(UUID id) {
         Initiative initiative = access.visible(id);
-        List<DescribedEntry> entries = history.all(id, EVENTS);
+        List<DescribedEntry> logged = history.all(id, EVENTS);
+        List<DescribedEntry> entries = renamings.withCurrentNames(initiative, logged);
         boolean readsWork = !access.sight(initiative).submittedOnly();
         return Stream.of(
                         life.lines(initiative, entries),
                         council.lines(id, entries, readsWork),
                         projects.lines(id, entries, readsWork),
-                        years.lines(id, entries))
+                        years.lines(id, entries),
+                        renamings.lines(initiative, logged))
                 .flatMap(it -> it)
                 .sorted(Comparator.comparing(StoryLine::at).thenComparingLong(StoryLine::seq))
                 .toList();

@@ -23,7 +23,7 @@ import org.hito.project.register.Projects;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
-/** The lines about each project's funding and end. The entries are already redacted, so a council reads only of those submitted to it. */
+/** The lines about each project's releases, returns and end. The entries are already redacted, so a council reads only of those submitted to it. */
 @Component
 class ProjectEvents {
 
@@ -71,33 +71,34 @@ class ProjectEvents {
         return lines.stream();
     }
 
-    /** Only the gates that fund or end a project are told, and later ones if they release money or have warnings. */
+    /** Tells each return and cancellation, the gates that fund or complete a project, and others if they release money or have warnings. */
     private Optional<StoryLine> gate(HistoryEntry entry, String name, String url) {
         String decision = entry.text("decision");
-        boolean cancelled = decision.equals(GateOutcome.KILL.name());
-        String by = entry.text("item").isEmpty() ? "person" : "council";
-        String key = cancelled
-                ? "story.project.KILL." + by
-                : "story.project." + decision + "." + entry.text("gate") + "." + by;
+        String gate = entry.text("gate");
+        boolean passed = decision.equals(GateOutcome.GO.name());
         Map<String, @Nullable Object> data = Objects.requireNonNullElse(entry.data(), Map.of());
         BigDecimal released =
                 data.get("released") instanceof Number it ? new BigDecimal(it.toString()) : BigDecimal.ZERO;
         Stream<String> warnings = data.get("warnings") instanceof List<?> all
                 ? Stream.of(texts.text("story.project.warnings", all.size()))
                 : Stream.empty();
-        List<String> details = Stream.concat(
-                        texts.quote("story.reason", cancelled ? entry.text("grounds") : ""), warnings)
+        List<String> details = Stream.concat(texts.quote("story.reason", passed ? "" : entry.text("grounds")), warnings)
                 .toList();
-        boolean routine =
-                entry.text("gate").equals(Gate.G3.name()) && !cancelled && released.signum() == 0 && details.isEmpty();
-        return routine
-                ? Optional.empty()
-                : texts.find(
-                                key,
-                                name,
-                                texts.amount(released, ProjectFunding.CURRENCY),
-                                texts.find("Gate." + entry.text("gate")).orElse(""),
-                                released.signum())
-                        .map(it -> StoryLine.of(entry, it, details, url, decision));
+        boolean always = !passed || gate.equals(Gate.G2.name()) || gate.equals(Gate.G4.name());
+        if (!always && released.signum() == 0 && details.isEmpty()) {
+            return Optional.empty();
+        }
+        String key = "story.project." + decision;
+        String by = entry.text("item").isEmpty() ? ".person" : ".council";
+        Object[] arguments = {
+            name,
+            texts.amount(released, ProjectFunding.CURRENCY),
+            texts.find("Gate." + gate).orElse(""),
+            released.signum()
+        };
+        String look = decision.equals(GateOutcome.RECYCLE.name()) ? "RETURNED" : decision;
+        return texts.find(key + "." + gate + by, arguments)
+                .or(() -> texts.find(key + by, arguments))
+                .map(it -> StoryLine.of(entry, it, details, url, look));
     }
 }

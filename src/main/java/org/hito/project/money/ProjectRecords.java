@@ -12,6 +12,9 @@ import static org.hito.audit.record.ReadRule.TEAM;
 import static org.hito.audit.record.RetentionClass.DECISIONS;
 import static org.hito.audit.record.RetentionClass.MONEY;
 
+import java.util.Optional;
+import org.hito.audit.record.DisplayedRecords;
+import org.hito.audit.record.PagePath;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -190,6 +193,7 @@ class ProjectRecords implements RecordDeclaration {
                         .page("/gate-decisions")
                         .notSearchable("It has no name; its project is found")
                         .shownOn(PageContent.list("/gate-decisions", "project", "gate", "assessment"))
+                        .shownOn(ProjectRecords::onDecisionPage)
                         .retainedAs(DECISIONS),
                 RecordType.of("spending", "project_spending")
                         .comparedAs("spending")
@@ -291,6 +295,17 @@ class ProjectRecords implements RecordDeclaration {
                         .comparedBy(() -> comparisons().stream()
                                 .map(it -> it.amendedBy(ProjectAuditWriter.REMOVALS))
                                 .toList()));
+    }
+
+    /** The page of one decision warns of the same differences as the list, but only of its own project's. */
+    private static Optional<DisplayedRecords> onDecisionPage(String page) {
+        return new PagePath("/projects/{id}/gates")
+                .thing(page.replaceFirst("/\\d+$", ""))
+                .map(project -> new DisplayedRecords(
+                        Set.of(),
+                        Set.of(PROJECT, "gate", "assessment"),
+                        it -> project.toString().equals(it.ids().get(PROJECT)),
+                        false));
     }
 
     private PublishedEvents gateEvents() {
