@@ -30,7 +30,8 @@
             "workflow :: correction",
             "workflow :: deadline",
             "workflow :: prefill",
-            "workflow :: task"
+            "workflow :: task",
+            "workflow :: teamwork"
         })
 @Tables(
         owned = {

@@ -8,6 +8,8 @@ import java.sql.SQLException;
 import org.hito.testing.AtDepth;
 import org.hito.testing.Depth;
 import org.junit.jupiter.api.Test;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.test.context.DynamicPropertyRegistry;
 import org.springframework.test.context.DynamicPropertySource;
 
@@ -44,5 +46,19 @@ class FormatThirteenIT extends ReleasedScenario {
     void aPledgeThatPhaseThreeDroppedCanStillBeRead() {
         assertThat(texts(contribution("droppedPledge"), "/organisation/name", "/amount", "/status"))
                 .isEqualTo(tuple("Gobernación de Altamira", "120000000", "WITHDRAWN"));
+    }
+
+    @Test
+    void theDirectorGetsAToDoThatNamesTheDroppedPledge(@Autowired JdbcClient jdbc) {
+        assertThat(get("director", "/api/initiatives/" + named("placeholderSeats") + "/todos")
+                        .path("items"))
+                .singleElement()
+                .satisfies(it -> assertThat(it.path("details").asString())
+                        .contains("los reemplaza: Gobernación de Altamira, 120.000.000 COP"));
+        assertThat(jdbc.sql("SELECT details FROM inbox_todo WHERE title LIKE 'Revisar los aportes%'")
+                        .query(String.class)
+                        .list())
+                .as("no other initiative has such pledges")
+                .hasSize(1);
     }
 }

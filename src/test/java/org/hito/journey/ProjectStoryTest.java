@@ -32,7 +32,8 @@ class ProjectStoryTest extends ProjectJourney {
         rename("project", id, "Rueda");
         next(id, tasks("director", id).getFirst().path("definition").asString(), Map.of("screeningCost", of(1_000)));
         next(id, "decide-gate");
-        client.post("director", "/api/projects/" + id + "/cancel", Map.of("grounds", "Ya no hace falta")).must(200);
+        client.post("director", "/api/projects/" + id + "/cancel", Map.of("grounds", "Ya no hace falta"))
+                .must(200);
         reopen("director", id).must(200);
         rename("project", id, "Misión");
 
@@ -52,21 +53,27 @@ class ProjectStoryTest extends ProjectJourney {
     @Test
     void theCouncilReadsOfItsReturn() {
         String id = propose(MACRO);
-        List.of("decide-gate", "screen-project", "decide-gate", "formulate-project").forEach(it -> next(id, it));
+        List.of("decide-gate", "screen-project", "decide-gate", "formulate-project")
+                .forEach(it -> next(id, it));
         IntStream.rangeClosed(1, 9)
                 .mapToObj(it -> "advisor" + it)
                 .forEach(adviser ->
                         tasks(adviser, id).forEach(task -> player.complete(adviser, initiative, task, Map.of())));
         vote(id, "RETURN");
 
-        String returned = "El consejo devolvió el proyecto «%s».".formatted(project(id).path("name").asString());
+        String returned = "El consejo devolvió el proyecto «%s»."
+                .formatted(project(id).path("name").asString());
         assertThat(story("director")).anyMatch(it -> it.startsWith(returned + " Motivo:"));
         assertThat(story("council1")).anyMatch(it -> it.startsWith(returned));
     }
 
     @Test
     void theStoryCallsTheInitiativeByItsCurrentName() {
-        String before = client.get("director", "/api/initiatives/" + initiative).must(200).body().path("name").asString();
+        String before = client.get("director", "/api/initiatives/" + initiative)
+                .must(200)
+                .body()
+                .path("name")
+                .asString();
         String after = "Clúster " + UUID.randomUUID();
         rename("initiative", initiative, after);
 
@@ -106,7 +113,11 @@ class ProjectStoryTest extends ProjectJourney {
     }
 
     private void rename(String type, String id, String name) {
-        client.post("director", "/api/records/%s/%s/correct".formatted(type, id), Map.of("data", Map.of("name", name), "grounds", "El nombre no era claro")).must(200);
+        client.post(
+                        "director",
+                        "/api/records/%s/%s/correct".formatted(type, id),
+                        Map.of("data", Map.of("name", name), "grounds", "El nombre no era claro"))
+                .must(200);
     }
 
     private List<String> story(String reader) {

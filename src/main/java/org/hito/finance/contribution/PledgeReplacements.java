@@ -93,6 +93,38 @@ class PledgeReplacements {
                 .collect(Collectors.toSet());
     }
 
+    /**
+     * @param dropped pledges that no longer count, although no row replaces them and nobody has recorded them again
+     * @param doubled pledges with receipts that count beside the row that should replace them
+     */
+    record Miscounted(List<FormPledge> dropped, List<FormPledge> doubled) {}
+
+    /** What releases up to 0.5.0 left wrong. A row that a user has ended still replaces its pledge. */
+    Miscounted miscounted(UUID initiative) {
+        List<FormPledge> dropped = new ArrayList<>(phaseOne.replaced(initiative));
+        List<FormPledge> paid = phaseOne.counting(initiative).stream()
+                .filter(FormPledge::hasReceipts)
+                .toList();
+        List<FormPledge> rows = storedRows(initiative);
+        var matcher = new PledgeMatcher<FormPledge>(MATCHER.purpose(), MATCHER.amount(), FormPledge::isSameCash);
+        List<Match<FormPledge>> matches = matcher.match(
+                Stream.concat(dropped.stream(), paid.stream()).toList(),
+                Stream.concat(
+                                rows.stream(),
+                                contributions.endedByUsers(initiative, null, OF_PHASE_THREE).stream()
+                                        .map(FormPledge::of))
+                        .toList(),
+                CarriedPledges.stored(entries, initiative)::connects);
+        removeRecordedAgain(initiative, dropped, matches);
+        matches.forEach(it -> dropped.remove(it.pledge()));
+        return new Miscounted(
+                dropped,
+                matches.stream()
+                        .filter(it -> paid.contains(it.pledge()) && rows.contains(it.row()))
+                        .map(Match::pledge)
+                        .toList());
+    }
+
     /** Releases up to 0.5.0 dropped pledges that no row replaces. One that a user has recorded again is not restored. */
     private void removeRecordedAgain(UUID initiative, List<FormPledge> replaced, List<Match<FormPledge>> before) {
         List<FormPledge> lost = new ArrayList<>(replaced);

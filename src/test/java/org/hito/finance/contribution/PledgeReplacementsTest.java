@@ -8,14 +8,18 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.hito.creation.phase.CreationFixture;
 import org.hito.finance.MoneyFixture;
 import org.hito.finance.contribution.PhaseContributions.SecuredResource;
 import org.hito.organisation.register.Commitment;
 import org.hito.organisation.register.CommitmentKind;
+import org.hito.organisation.register.ParticipantCommitments;
 import org.hito.platform.ApiWarning;
 import org.hito.platform.MovableClock;
 import org.hito.platform.PlausibilityWarnings;
+import org.hito.platform.lock.InitiativeLocks;
+import org.hito.platform.scheduling.JobItem;
 import org.hito.testing.HitoTest;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
@@ -305,6 +309,71 @@ class PledgeReplacementsTest {
 
         phaseThree(cash(120, "Sueldos"));
         assertThat(counted()).containsExactly("Sueldos 120, received 40");
+    }
+
+    @Test
+    void theUpgradeNamesEveryDroppedPledgeThatWasNotRecordedAgain() {
+        List<String> lost = List.of("Arranque", "Web", "Viajes", "Estudio", "Foro", "Ensayos");
+        phaseOne(Stream.concat(lost.stream().map(it -> pledge(120, it)), Stream.of(pledge(30, "Feria")))
+                .toArray(Commitment[]::new));
+        asDirector(() -> contributions.of(initiative).forEach(contributions::drop));
+        storeRowAsAnEarlierRelease(office(18));
+        money.pledge(30, "contributor", funder, "purpose", "A mano");
+
+        List<String> todos = todosAfterUpgrade();
+
+        assertThat(todos).hasSize(2).isEqualTo(todosAfterUpgrade());
+        assertThat(String.join("\n", todos))
+                .contains(lost.stream()
+                        .map(it -> funder + ", 120 COP (" + it + ")")
+                        .toList())
+                .doesNotContain("Feria", "tienen ingresos");
+        assertThat(counted()).containsExactlyInAnyOrder("A mano 30", "Oficina 18");
+    }
+
+    @Test
+    void theUpgradeNamesADoubledPledgeBesideADroppedOneOfTheSameFunder() {
+        phaseOne(pledge(120, "Arranque"), pledge(30, "Feria"));
+        money.receive(id("Arranque"), 40);
+        asDirector(() -> contributions.drop(stored("Feria")));
+        storeRowAsAnEarlierRelease(received(120, "Sueldos"));
+
+        assertThat(todosAfterUpgrade())
+                .satisfiesExactlyInAnyOrder(
+                        it -> assertThat(it).contains("los reemplaza: " + funder + ", 30 COP (Feria)."),
+                        it -> assertThat(it).contains("organización: " + funder + ", 120 COP (Arranque)."));
+    }
+
+    @Test
+    void theUpgradeNamesNoPledgeThatCountsOnce() {
+        phaseOne(pledge(120, "Arranque"), pledge(30, "Feria"), pledge(10, "Web"));
+        money.receive(id("Arranque"), 40);
+        phaseThree(cash(150, "Arranque"), cash(30, "Feria"), office(18));
+        money.receive(id("Web"), 5);
+
+        assertThat(todosAfterUpgrade()).isEmpty();
+    }
+
+    private void storeRowAsAnEarlierRelease(SecuredResource row) {
+        UUID organisation = context.getBean(ParticipantCommitments.class)
+                .of(initiative)
+                .getFirst()
+                .organisation();
+        asDirector(() -> contributions.syncWithForm(
+                initiative, null, "secure-resources", List.of(row.by(organisation, money.today))));
+    }
+
+    /** Runs the step for this initiative only, because other tests share the database. */
+    private List<String> todosAfterUpgrade() {
+        context.getBean(MiscountedPledges.class).find().stream()
+                .filter(it -> it.item().equals(JobItem.ofInitiative(initiative)))
+                .forEach(it -> asDirector(() -> {
+                    context.getBean(InitiativeLocks.class).lock(initiative);
+                    it.change().run();
+                }));
+        return money.get("/api/initiatives/" + initiative + "/todos")
+                .path("items")
+                .findValuesAsString("details");
     }
 
     private List<String> counted() {
