@@ -124,10 +124,53 @@ class GateFactsTest extends ProjectJourney {
                         "/rounds/" + funded.path("round").asString()))
                 .allSatisfy(path -> assertThat(page("council1", path))
                         .doesNotContain(
-                                "se calificó", "dicen los registros", "contradecían", "advertencia", id + "/gates/"));
+                                "se calificó", "dicen los registros", "Hubo advertencias", "advertencia", id + "/gates/"));
         open(403, "council1", "/projects/" + id + "/gates/3");
         open(404, "admin", "/projects/" + id + "/gates/3");
         open(404, "director", "/projects/" + id + "/gates/9");
+    }
+
+    @Test
+    void aProjectThatTheCouncilReturnedGoesBackToItWhateverItsNewAmount() {
+        String id = propose(Map.of("executionEstimate", of(3_410_000_000L)));
+        formulate(id);
+        vote(id, "RETURN");
+        next(id, "screen-project");
+        next(id, "decide-gate");
+        next(id, "formulate-project", Map.of("executionParts", of(List.of(Map.of("part", "Bodega", "amount", 999_000_000)))));
+
+        assertThat(project(id).path("macro").asBoolean(true)).isFalse();
+        assertThat(tasks("director", id)).isEmpty();
+        vote(id, "APPROVE");
+        JsonNode funded = decisions("director", id).get(0);
+        assertThat(funded.path("released").asInt()).isEqualTo(999_000_000);
+        assertThat(funded.path("round").asString()).isEqualTo(player.newestRound(initiative));
+    }
+
+    @Test
+    void aProjectThatSpentNothingAndFellBelowItsBaselineIsWarnedOfAndKeepsItsProgressWhenReturned() {
+        String id = propose(Map.of("executionEstimate", of(90_000_000), "baseline", of(80), "target", of(90)));
+        formulate(id);
+        next(id, "decide-gate");
+        next(id, "report-progress", Map.of("status", of("DONE"), "schedule", of("LOW"), "budgetControl", of("LOW")));
+        next(id, "decide-gate", Map.of("decision", of("RECYCLE")));
+        next(id, "formulate-project");
+        assertThat(jdbc.queryForList("SELECT status || progress FROM project_deliverable WHERE project = ?::uuid", String.class, id))
+                .containsExactly("DONE100");
+        advise(id);
+        next(id, "decide-gate");
+        next(id, "report-progress", Map.of("status", of("DONE"), "schedule", of("LOW"), "budgetControl", of("LOW")));
+        assertThat(page("director", "/tasks/" + tasks("director", id).get(0).path("id").asString()))
+                .contains("Hay una advertencia", "no tiene ningún gasto registrado");
+        next(id, "decide-gate");
+        next(id, "report-results", with(Map.of("measured", of(60))));
+        next(id, "decide-gate");
+
+        assertThat(decisions("auditor", id).subList(0, 2))
+                .extracting(it -> String.join(" ", it.path("warnings").findValuesAsString("code")))
+                .containsExactly("RESULTS_REACHED NOTHING_SPENT", "NOTHING_SPENT");
+        assertThat(page("auditor", "/projects/" + id + "/gates/7")).contains("no tiene ningún gasto registrado");
+        assertRecordsMatchAuditLog();
     }
 
     @Test
@@ -233,6 +276,10 @@ class GateFactsTest extends ProjectJourney {
         next(id, "screen-project");
         next(id, "decide-gate");
         next(id, "formulate-project", RATED_HIGH);
+        advise(id);
+    }
+
+    private void advise(String id) {
         IntStream.rangeClosed(1, 9)
                 .mapToObj(it -> "advisor" + it)
                 .forEach(adviser ->

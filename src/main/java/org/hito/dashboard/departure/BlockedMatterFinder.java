@@ -22,7 +22,7 @@ import org.hito.initiative.Phase;
 import org.hito.project.register.AuthorsOfProjects;
 import org.hito.project.register.Gate;
 import org.hito.project.register.GateDeciders;
-import org.hito.project.register.MacroProjects;
+import org.hito.project.decision.CouncilGateRule;
 import org.hito.project.register.Project;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
@@ -35,13 +35,13 @@ import org.springframework.stereotype.Component;
 @Component
 class BlockedMatterFinder {
 
-    private final MacroProjects macro;
+    private final CouncilGateRule councilRule;
     private final GateDeciders deciders;
     private final AuthorsOfProjects authors;
     private final Bodies bodies;
 
-    BlockedMatterFinder(MacroProjects macro, GateDeciders deciders, AuthorsOfProjects authors, Bodies bodies) {
-        this.macro = macro;
+    BlockedMatterFinder(CouncilGateRule councilRule, GateDeciders deciders, AuthorsOfProjects authors, Bodies bodies) {
+        this.councilRule = councilRule;
         this.deciders = deciders;
         this.authors = authors;
         this.bodies = bodies;
@@ -78,7 +78,7 @@ class BlockedMatterFinder {
                 .map(it -> Objects.requireNonNull(it.seat().holder()))
                 .collect(Collectors.toSet());
         for (Project project : initiativeDependencies.projects()) {
-            if (council != null && goesBeforeCouncil(project)) {
+            if (council != null && councilRule.appliesTo(project)) {
                 if (council.excludingVoters(excludedVoters(initiativeDependencies, project))
                                 .losesAbilityToApprove()
                         && !passes(
@@ -102,13 +102,6 @@ class BlockedMatterFinder {
                 .filter(it -> about.test(it.item()))
                 .anyMatch(it ->
                         RemainingVotes.approvable(it, seat -> seat.awaited() && !leaving.test(seat.institution())));
-    }
-
-    /** Whether the council decides on the project at G2, now or later. Others decide the earlier gates. */
-    private boolean goesBeforeCouncil(Project project) {
-        return project.gate() == Gate.G2 && project.stopped()
-                || project.gate().compareTo(Gate.G2) <= 0
-                        && macro.is(project.budget().total());
     }
 
     private Set<UUID> excludedVoters(InitiativeDependencies initiativeDependencies, Project project) {

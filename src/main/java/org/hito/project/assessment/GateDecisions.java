@@ -3,7 +3,9 @@ package org.hito.project.assessment;
 import java.sql.Timestamp;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
+import org.hito.platform.RequestCache;
 import org.hito.platform.Rows;
 import org.hito.project.register.GateOutcome;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -49,14 +51,17 @@ public class GateDecisions {
         return latest(project).filter(it -> it.outcome() == GateOutcome.KILL);
     }
 
-    /** Whether the council has rejected the project and has not approved it since. */
-    public boolean rejectedByCouncil(UUID project) {
-        return of(project).stream()
-                .filter(it -> it.item() != null && it.outcome() != GateOutcome.RECYCLE)
-                .reduce((earlier, later) -> later)
-                .filter(it -> it.outcome() == GateOutcome.KILL)
-                .isPresent();
+    /** The projects of an initiative that the council has returned or rejected, and has not approved since. */
+    public Set<UUID> refusedByCouncil(UUID initiative) {
+        return RequestCache.read(new Refused(initiative), () -> jdbc.sql("""
+                        SELECT project FROM (
+                          SELECT DISTINCT ON (d.project) d.project, d.outcome FROM project_decision d JOIN project p ON p.id = d.project
+                          WHERE p.initiative = ? AND d.item IS NOT NULL ORDER BY d.project, d.number DESC) latest
+                        WHERE outcome <> 'GO'
+                        """).param(initiative).query(UUID.class).set());
     }
+
+    private record Refused(UUID initiative) {}
 
     /** Stores a decision. The caller has the initiative's lock. */
     public void store(UUID project, GateDecision decision, GateBasis basis) {

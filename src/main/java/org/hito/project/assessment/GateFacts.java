@@ -74,14 +74,13 @@ public record GateFacts(
             measured = measured == null ? null : NormalisedNumbers.number(measured);
         }
 
-        /** Half of a target means nothing if the value should fall, or starts below zero. Half the way from the baseline counts then. */
-        boolean underHalfOfTarget() {
+        /** Whether the value has come less than half the way from its baseline to its target, which may lie above or below. */
+        boolean underHalfway() {
             if (measured == null) {
                 return false;
             }
             boolean falls = target.compareTo(baseline) < 0;
-            BigDecimal start = falls || baseline.signum() < 0 ? baseline : BigDecimal.ZERO;
-            int order = measured.multiply(TWO).compareTo(start.add(target));
+            int order = measured.multiply(TWO).compareTo(baseline.add(target));
             return falls ? order > 0 : order < 0;
         }
     }
@@ -98,7 +97,11 @@ public record GateFacts(
         return unfunded.signum() > 0;
     }
 
+    boolean spentNothingOfItsRelease() {
+        return releasedBefore.signum() > 0 && spent.signum() == 0;
+    }
+
     boolean mostResultsUnderHalf() {
-        return 2 * results.stream().filter(Result::underHalfOfTarget).count() > results.size();
+        return 2 * results.stream().filter(Result::underHalfway).count() > results.size();
     }
 }

@@ -1,7 +1,6 @@
 package org.hito.project.decision;
 
 import java.util.List;
-import java.util.stream.Stream;
 import org.hito.project.document.GateFactTexts;
 import org.jspecify.annotations.Nullable;
 
@@ -14,9 +13,13 @@ import org.jspecify.annotations.Nullable;
 public record GateBrief(
         List<GateFactTexts.Fact> facts,
         List<GateFactTexts.Rating> ratings,
+        List<String> warnings,
         @Nullable Integer score) {
 
-    public List<String> warnings() {
-        return ratings.stream().flatMap(it -> Stream.ofNullable(it.warning())).toList();
+    /** The warnings that stand beside no rating. */
+    public List<String> factWarnings() {
+        return warnings.stream()
+                .filter(text -> ratings.stream().noneMatch(it -> text.equals(it.warning())))
+                .toList();
     }
 }

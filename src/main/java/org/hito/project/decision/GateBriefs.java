@@ -79,6 +79,7 @@ public class GateBriefs {
                         assessment
                                 .map(it -> factTexts.ratings(it, basis.warnings()))
                                 .orElse(List.of()),
+                        basis.warnings().stream().map(factTexts::warning).toList(),
                         assessment.map(Assessment::score).orElse(null)),
                 findings.remarks(project));
     }
@@ -102,6 +103,7 @@ public class GateBriefs {
                         views.assessment(row)
                                 .map(it -> factTexts.ratings(it, GateDecisionViews.warnings(row)))
                                 .orElse(List.of()),
+                        decision.warnings().stream().map(GateDecisionView.Warning::text).toList(),
                         decision.score()));
     }
 }

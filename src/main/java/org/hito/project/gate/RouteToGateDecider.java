@@ -8,7 +8,7 @@ import org.hito.initiative.Initiatives;
 import org.hito.project.assessment.GateDecision;
 import org.hito.project.assessment.GateDecisions;
 import org.hito.project.register.Gate;
-import org.hito.project.register.MacroProjects;
+import org.hito.project.decision.CouncilGateRule;
 import org.hito.project.register.Project;
 import org.hito.project.register.ProjectSheets;
 import org.hito.project.register.Projects;
@@ -19,7 +19,7 @@ import org.springframework.transaction.annotation.Transactional;
 
 /**
  * Sends a project to the person or council that decides at its gate (the review that ends a stage). At the funding gate G2,
- * the promoter council decides on large ("macro") projects, on projects that it rejected, and on projects whose money was
+ * the promoter council decides on large ("macro") projects, on projects that it returned or rejected, and on projects whose money was
  * frozen by one of its conditions. The director decides on all others, after consulting the advisory council if the
  * initiative has one with members.
  */
@@ -46,7 +46,7 @@ public class RouteToGateDecider {
     private final Projects projects;
     private final GateDecisions decisions;
     private final ProjectSheets sheets;
-    private final MacroProjects macro;
+    private final CouncilGateRule councilRule;
     private final Initiatives initiatives;
     private final SubmitProjectToCouncil submitProjectToCouncil;
     private final ConsultAdvisersOnProject consultAdvisersOnProject;
@@ -55,14 +55,14 @@ public class RouteToGateDecider {
             Projects projects,
             GateDecisions decisions,
             ProjectSheets sheets,
-            MacroProjects macro,
+            CouncilGateRule councilRule,
             Initiatives initiatives,
             SubmitProjectToCouncil submitProjectToCouncil,
             ConsultAdvisersOnProject consultAdvisersOnProject) {
         this.projects = projects;
         this.decisions = decisions;
         this.sheets = sheets;
-        this.macro = macro;
+        this.councilRule = councilRule;
         this.initiatives = initiatives;
         this.submitProjectToCouncil = submitProjectToCouncil;
         this.consultAdvisersOnProject = consultAdvisersOnProject;
@@ -89,10 +89,7 @@ public class RouteToGateDecider {
 
     /** Whether the council decides the project's current gate. */
     boolean isForCouncil(Project project) {
-        return project.gate() == Gate.G2
-                && (macro.is(project.budget().total())
-                        || project.stopped()
-                        || decisions.rejectedByCouncil(project.id()));
+        return project.gate() == Gate.G2 && councilRule.appliesTo(project);
     }
 
     /**

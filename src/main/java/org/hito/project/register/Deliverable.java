@@ -1,6 +1,10 @@
 package org.hito.project.register;
 
 import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.BiPredicate;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.data.relational.core.mapping.Table;
 
@@ -28,6 +32,36 @@ public record Deliverable(
 
     public static Deliverable planned(String deliverable, String owner, LocalDate startsOn, LocalDate dueOn) {
         return new Deliverable(deliverable, owner, startsOn, dueOn, Status.IN_PROGRESS, 0, null);
+    }
+
+    /**
+     * Returns a new plan with the progress that was reported under the old one. A deliverable is recognised by its name or, if
+     * it was renamed, by its owner and both dates.
+     */
+    static List<Deliverable> replanned(List<Deliverable> before, List<Deliverable> plan) {
+        List<Deliverable> result = new ArrayList<>(plan);
+        List<Deliverable> unmatched = new ArrayList<>(before);
+        List<Integer> rows = new ArrayList<>(IntStream.range(0, plan.size()).boxed().toList());
+        for (BiPredicate<Deliverable, Deliverable> same : List.<BiPredicate<Deliverable, Deliverable>>of(
+                (a, b) -> a.hasNameOf(b) && a.hasScheduleOf(b), Deliverable::hasNameOf, Deliverable::hasScheduleOf)) {
+            for (Integer row : List.copyOf(rows)) {
+                Deliverable planned = plan.get(row);
+                unmatched.stream().filter(it -> same.test(it, planned)).findFirst().ifPresent(old -> {
+                    result.set(row, planned.withProgress(new Progress(old.status, old.progress, old.deviation)));
+                    unmatched.remove(old);
+                    rows.remove(row);
+                });
+            }
+        }
+        return List.copyOf(result);
+    }
+
+    private boolean hasNameOf(Deliverable other) {
+        return deliverable.strip().equalsIgnoreCase(other.deliverable.strip());
+    }
+
+    private boolean hasScheduleOf(Deliverable other) {
+        return owner.equals(other.owner) && startsOn.equals(other.startsOn) && dueOn.equals(other.dueOn);
     }
 
     public boolean open() {

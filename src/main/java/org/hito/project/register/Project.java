@@ -176,7 +176,7 @@ public class Project {
 
     public void formulate(Formulation settled) {
         course.mustBeBefore(Gate.G2);
-        deliverables = List.copyOf(settled.deliverables());
+        deliverables = Deliverable.replanned(deliverables, settled.deliverables());
         contributions = List.copyOf(settled.contributions());
         partners = List.copyOf(settled.partners());
         parts = budget().planned(settled.parts()).parts();

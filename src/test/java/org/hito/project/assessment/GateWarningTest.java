@@ -49,13 +49,14 @@ class GateWarningTest {
 
     @ParameterizedTest
     @CsvSource({
-        "0, 10, 0, true", "0, 10, 5, false", "40, 100, 50, false", "40, 100, 49, true",
+        "0, 10, 0, true", "0, 10, 5, false", "40, 100, 70, false", "40, 100, 69, true",
+        "80, 90, 60, true", "80, 90, 85, false", "80, 80, 80, false", "80, 80, 79, true",
         "10, 6, 10, true", "10, 6, 8, false", "10, 6, 2, false", "10, 0, 6, true",
         "-10, -2, -2, false", "-10, -2, -7, true", "0, 10, , false"
     })
     void aResultIsComparedInTheDirectionOfItsTarget(
             BigDecimal baseline, BigDecimal target, BigDecimal measured, boolean under) {
-        assertThat(new GateFacts.Result("Días", baseline, target, measured).underHalfOfTarget())
+        assertThat(new GateFacts.Result("Días", baseline, target, measured).underHalfway())
                 .isEqualTo(under);
     }
 
@@ -69,6 +70,15 @@ class GateWarningTest {
 
         assertThat(GateWarning.of(rated("HIGH", "resultsReached"), facts(0, 0, DELIVERED, results)))
                 .isEqualTo(warned ? List.of(GateWarning.RESULTS_REACHED) : List.of());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"G3, 90000000, 0, true", "G4, 90000000, 0, true", "G2, 90000000, 0, false", "G3, 90000000, 1, false", "G4, 0, 0, false"})
+    void anExecutionThatSpentNothingIsWarnedOfWithoutAnyRating(Gate gate, BigDecimal released, BigDecimal spent, boolean warned) {
+        var facts = new GateFacts(released, released, released, released, spent, BigDecimal.ZERO, List.of(), DELIVERED, List.of());
+
+        assertThat(GateWarning.of(new Assessment(gate, List.of(), 0, List.of(), "", List.of()), facts))
+                .isEqualTo(warned ? List.of(GateWarning.NOTHING_SPENT) : List.of());
     }
 
     private static Assessment rated(String rating, String... criteria) {

@@ -44,6 +44,34 @@ class ProjectTest {
     }
 
     @Test
+    void reformulatingKeepsTheProgressOfMovedRenamedAndRescheduledDeliverables() {
+        Project project = proposed();
+        decided(project, GateOutcome.GO, GateOutcome.GO);
+        formulated(project, 3);
+        go(project);
+        project.progress(List.of(done(), open(), new Progress(Status.DROPPED, 10, "Sin proveedor")));
+        decided(project, GateOutcome.RECYCLE);
+        LocalDate later = DAY.plusDays(7);
+
+        project.formulate(new Formulation(
+                List.of(
+                        Deliverable.planned("new", "o", later, later),
+                        Deliverable.planned("renamed", "o", DAY, DAY),
+                        Deliverable.planned("d2", "o", DAY, later),
+                        Deliverable.planned("d1", "o", DAY, DAY)),
+                List.of(),
+                List.of(),
+                List.of()));
+
+        assertThat(project.deliverables())
+                .containsExactly(
+                        Deliverable.planned("new", "o", later, later),
+                        new Deliverable("renamed", "o", DAY, DAY, Status.DROPPED, 10, "Sin proveedor"),
+                        new Deliverable("d2", "o", DAY, later, Status.IN_PROGRESS, 30, null),
+                        new Deliverable("d1", "o", DAY, DAY, Status.DONE, 100, null));
+    }
+
+    @Test
     void cannotEnterAStageBeforeThePreviousGateIsPassed() {
         Project project = proposed();
         assertThatThrownBy(() -> project.enter(Gate.G1, false)).hasMessageContaining("before G0 is passed");
