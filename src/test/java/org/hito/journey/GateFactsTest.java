@@ -12,6 +12,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -93,22 +95,18 @@ class GateFactsTest extends ProjectJourney {
                 .contains("hay gastos que ningún ingreso cubre", "/projects/" + id + "/gates/3");
         assertThat(page("auditor", "/projects/" + id + "/gates/4"))
                 .contains("0 de 1 entregado, 1 descartado", "100 de 100");
-        assertThat(client.get("auditor", "/api/audit/clues?clue=GATE_WARNING&limit=200")
-                        .must(200)
-                        .body()
-                        .path("items")
-                        .valueStream()
-                        .filter(it -> it.at("/entry/data/project").asString().equals(id))
-                        .map(it -> it.at("/entry/data/gate").asString()))
-                .containsExactlyInAnyOrder("G2", "G3", "G4");
+        assertThat(flaggedGates(id)).containsExactlyInAnyOrder("G2", "G3", "G4");
         assertRecordsMatchAuditLog();
     }
 
     @Test
-    void aCouncilReadsNeitherTheFactsNorTheWarningsOfAProjectThatItFunded() {
+    void aCouncilReadsTheWarningsButNotTheRecordsOfAProjectThatItFunds() {
         String id = propose(MACRO);
         formulate(id);
+        assertThat(page("council1", "/rounds/" + player.newestRound(initiative)))
+                .contains("no llegan a la mitad del presupuesto");
         vote(id, "APPROVE");
+        assertThat(flaggedGates(id)).containsExactly("G2");
 
         JsonNode funded = decisions("director", id).get(0);
         assertThat(funded.path("warnings")).hasSize(1);
@@ -122,9 +120,8 @@ class GateFactsTest extends ProjectJourney {
                         "/initiatives/" + initiative + "/history",
                         "/initiatives/" + initiative + "/story",
                         "/rounds/" + funded.path("round").asString()))
-                .allSatisfy(path -> assertThat(page("council1", path))
-                        .doesNotContain(
-                                "se calificó", "dicen los registros", "Hubo advertencias", "advertencia", id + "/gates/"));
+                .allSatisfy(path ->
+                        assertThat(page("council1", path)).doesNotContain("dicen los registros", id + "/gates/"));
         open(403, "council1", "/projects/" + id + "/gates/3");
         open(404, "admin", "/projects/" + id + "/gates/3");
         open(404, "director", "/projects/" + id + "/gates/9");
@@ -137,7 +134,7 @@ class GateFactsTest extends ProjectJourney {
         vote(id, "RETURN");
         next(id, "screen-project");
         next(id, "decide-gate");
-        next(id, "formulate-project", Map.of("executionParts", of(List.of(Map.of("part", "Bodega", "amount", 999_000_000)))));
+        next(id, "formulate-project", Map.of("amount", of(999_000_000)));
 
         assertThat(project(id).path("macro").asBoolean(true)).isFalse();
         assertThat(tasks("director", id)).isEmpty();
@@ -155,12 +152,15 @@ class GateFactsTest extends ProjectJourney {
         next(id, "report-progress", Map.of("status", of("DONE"), "schedule", of("LOW"), "budgetControl", of("LOW")));
         next(id, "decide-gate", Map.of("decision", of("RECYCLE")));
         next(id, "formulate-project");
-        assertThat(jdbc.queryForList("SELECT status || progress FROM project_deliverable WHERE project = ?::uuid", String.class, id))
+        assertThat(jdbc.queryForList(
+                        "SELECT status || progress FROM project_deliverable WHERE project = ?::uuid", String.class, id))
                 .containsExactly("DONE100");
         advise(id);
         next(id, "decide-gate");
         next(id, "report-progress", Map.of("status", of("DONE"), "schedule", of("LOW"), "budgetControl", of("LOW")));
-        assertThat(page("director", "/tasks/" + tasks("director", id).get(0).path("id").asString()))
+        assertThat(page(
+                        "director",
+                        "/tasks/" + tasks("director", id).get(0).path("id").asString()))
                 .contains("Hay una advertencia", "no tiene ningún gasto registrado");
         next(id, "decide-gate");
         next(id, "report-results", with(Map.of("measured", of(60))));
@@ -171,6 +171,68 @@ class GateFactsTest extends ProjectJourney {
                 .containsExactly("RESULTS_REACHED NOTHING_SPENT", "NOTHING_SPENT");
         assertThat(page("auditor", "/projects/" + id + "/gates/7")).contains("no tiene ningún gasto registrado");
         assertRecordsMatchAuditLog();
+    }
+
+    @Test
+    void aCouncilIsNotFlaggedForAWarningThatAroseDuringItsVote() {
+        String id = propose(MACRO);
+        next(id, "decide-gate");
+        next(id, "screen-project");
+        next(id, "decide-gate");
+        Map<String, Object> data = new HashMap<>(Map.of("initiative", initiative, "project", id, "due", today()));
+        data.putAll(Map.of("contributor", "Fundación Semilla", "source", "PRIVATE", "form", "CASH"));
+        data.putAll(Map.of("amount", 2_000_000_000L, "currency", "COP", "purpose", "Ensayos"));
+        String pledge =
+                post("/api/contributions", data).must(201).body().path("id").asString();
+        next(id, "formulate-project", RATED_HIGH);
+        assertThat(page("council1", "/rounds/" + player.newestRound(initiative)))
+                .doesNotContain("se calificó");
+        client.post(
+                        "director",
+                        "/api/contributions/" + pledge + "/withdraw",
+                        Map.of("grounds", "La fundación se retiró"))
+                .must(200);
+        vote(id, "APPROVE");
+
+        JsonNode funded = decisions("director", id).get(0);
+        assertThat(funded.at("/facts/pledged").asLong()).isOne();
+        assertThat(funded.path("warnings")).isEmpty();
+        assertThat(flaggedGates(id)).isEmpty();
+    }
+
+    @Test
+    void aGateIsNotPassedOnFiguresThatChangedAfterItsPageWasOpened() {
+        String id = propose(Map.of("screeningCost", of(1_000)));
+        next(id, "decide-gate");
+        next(id, "screen-project");
+        String task = "/tasks/" + tasks("director", id).get(0).path("id").asString();
+        String seen = briefingHash(page("director", task));
+        Supplier<String> tag = () -> client.get("director", "/api" + task + "/form")
+                .must(200)
+                .raw()
+                .headers()
+                .firstValue("ETag")
+                .orElseThrow();
+        String before = tag.get();
+        assertThat(tag.get()).isEqualTo(before);
+
+        spendOfProject(id, 500, "Laboratorio").must(201);
+
+        assertThat(tag.get()).isNotEqualTo(before);
+        String refused = submitPage(
+                409, task, "_briefed", seen, "decision", "GO", "grounds", "El proyecto cumple los criterios");
+        assertThat(refused).contains("Los datos cambiaron", "500 COP", "El proyecto cumple los criterios");
+        assertThat(decisions("director", id)).hasSize(1);
+        submitPage(
+                302,
+                task,
+                "_briefed",
+                briefingHash(refused),
+                "decision",
+                "GO",
+                "grounds",
+                "El proyecto cumple los criterios");
+        assertThat(decisions("director", id)).hasSize(2);
     }
 
     @Test
@@ -277,6 +339,26 @@ class GateFactsTest extends ProjectJourney {
         next(id, "decide-gate");
         next(id, "formulate-project", RATED_HIGH);
         advise(id);
+    }
+
+    private List<String> flaggedGates(String id) {
+        return client.get("auditor", "/api/audit/clues?clue=GATE_WARNING&limit=200")
+                .must(200)
+                .body()
+                .path("items")
+                .valueStream()
+                .filter(it -> it.at("/entry/data/project").asString().equals(id))
+                .map(it -> it.at("/entry/data/gate").asString())
+                .toList();
+    }
+
+    private static String briefingHash(String page) {
+        return Pattern.compile("name=\"_briefed\" value=\"(\\w+)")
+                .matcher(page)
+                .results()
+                .findFirst()
+                .orElseThrow()
+                .group(1);
     }
 
     private void advise(String id) {

@@ -102,10 +102,13 @@ public enum RedFlag {
             WHERE e.event IN ('council.vote-objected-late', 'council.round-closed') AND d -> 'dependence' IS NOT NULL
             """),
 
-    /** A project passed a gate although its records contradicted a high rating. */
+    /** A project passed a gate despite a warning. Councils of earlier releases were shown none, and are not flagged. */
     GATE_WARNING("""
             CROSS JOIN (SELECT NULL::bigint AS seq, NULL::text AS day) other
             WHERE e.event = 'project.gate-decided' AND d ->> 'decision' = 'GO' AND d ->> 'warnings' IS NOT NULL
+              AND (d ->> 'item' IS NULL OR EXISTS (SELECT 1 FROM audit_entry p JOIN audit_value w USING (stream, seq)
+                WHERE p.stream = e.stream AND p.seq < e.seq AND p.event = 'project.before-council'
+                  AND audit_readable(w.data) ->> 'item' = d ->> 'item' AND audit_readable(w.data) ->> 'warnings' IS NOT NULL))
             """);
 
     /** Hito's own choice: recording something within a month is normal. */

@@ -52,8 +52,8 @@ public class RedFlags {
               ORDER BY c.at DESC, c.stream, c.seq DESC LIMIT (SELECT 2147483647)) c
             """ + VALUES;
 
-    /** The kinds that an annulment or a new date can take back, so that counting them must test them again. */
-    private static final Set<RedFlag> CAN_CLEAR = Set.of(RedFlag.NO_RECEIPT, RedFlag.LATE);
+    /** The kinds that an annulment, a new date or a narrower rule can take back, so that counting them must test them again. */
+    private static final Set<RedFlag> CAN_CLEAR = Set.of(RedFlag.NO_RECEIPT, RedFlag.LATE, RedFlag.GATE_WARNING);
 
     private static final String COUNTS =
             Stream.of(RedFlag.values()).map(RedFlags::countSql).collect(Collectors.joining(" UNION ALL "));

@@ -62,7 +62,7 @@ class ProjectReader implements SubmissionReader {
                             amounts(view),
                             List.of(),
                             SubmissionReader.outdated(view.steps()),
-                            risks(view),
+                            Stream.concat(warnings(sheet), risks(view)).toList(),
                             it -> project.equals(it.project()),
                             previous(sheet, all));
                 });
@@ -87,13 +87,18 @@ class ProjectReader implements SubmissionReader {
                         texts.pesos(project.budget().spent())));
     }
 
-    private List<Line> risks(ProjectView project) {
+    private Stream<Line> warnings(ProjectSheet sheet) {
+        return json.readTree(sheet.content())
+                .path("warnings")
+                .valueStream()
+                .map(it -> Line.of("", texts.get("gate.warning." + it.asString())));
+    }
+
+    private Stream<Line> risks(ProjectView project) {
         return Stream.concat(
-                        each(project.unmet()).map(it -> Line.of(texts.get("brief.unmet"), it)),
-                        each(project.flags())
-                                .map(it -> new Line(
-                                        "", it.flag(), texts.labelled("creation.dossier.answer", it.answer()))))
-                .toList();
+                each(project.unmet()).map(it -> Line.of(texts.get("brief.unmet"), it)),
+                each(project.flags())
+                        .map(it -> new Line("", it.flag(), texts.labelled("creation.dossier.answer", it.answer()))));
     }
 
     private LabelledValues values(ProjectSheet sheet) {

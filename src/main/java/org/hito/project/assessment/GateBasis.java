@@ -8,10 +8,16 @@ import org.jspecify.annotations.Nullable;
  *
  * @param assessment null if the project has not reached its gate
  */
-public record GateBasis(GateFacts facts, Assessments.@Nullable Numbered assessment) {
+public record GateBasis(GateFacts facts, Assessments.@Nullable Numbered assessment, List<GateWarning> warnings) {
 
-    public List<GateWarning> warnings() {
-        return assessment == null ? List.of() : GateWarning.of(assessment.content(), facts);
+    GateBasis(GateFacts facts, Assessments.@Nullable Numbered assessment) {
+        this(facts, assessment, assessment == null ? List.of() : GateWarning.of(assessment.content(), facts));
+    }
+
+    /** Keeps only the warnings that the decider was shown. */
+    public GateBasis limitedTo(List<GateWarning> shown) {
+        return new GateBasis(
+                facts, assessment, warnings.stream().filter(shown::contains).toList());
     }
 
     /** The warnings as the table and the audit log hold them, which is null if there are none. */

@@ -53,7 +53,9 @@ public class GateDecisions {
 
     /** The projects of an initiative that the council has returned or rejected, and has not approved since. */
     public Set<UUID> refusedByCouncil(UUID initiative) {
-        return RequestCache.read(new Refused(initiative), () -> jdbc.sql("""
+        return RequestCache.read(
+                new Refused(initiative),
+                () -> jdbc.sql("""
                         SELECT project FROM (
                           SELECT DISTINCT ON (d.project) d.project, d.outcome FROM project_decision d JOIN project p ON p.id = d.project
                           WHERE p.initiative = ? AND d.item IS NOT NULL ORDER BY d.project, d.number DESC) latest

@@ -103,7 +103,9 @@ public class GateBriefs {
                         views.assessment(row)
                                 .map(it -> factTexts.ratings(it, GateDecisionViews.warnings(row)))
                                 .orElse(List.of()),
-                        decision.warnings().stream().map(GateDecisionView.Warning::text).toList(),
+                        decision.warnings().stream()
+                                .map(GateDecisionView.Warning::text)
+                                .toList(),
                         decision.score()));
     }
 }

@@ -63,14 +63,13 @@ public class GateFindings {
         Project project = projects.get(id);
         GateBasis basis = bases.of(project);
         List<String> lines = assessment(project, basis);
-        basis.warnings().forEach(it -> lines.add(projectTexts.text("gate.warning", factTexts.warning(it))));
         lines.add(projectTexts.text("gate.facts") + ":");
         factTexts.facts(basis.facts()).forEach(it -> lines.add("• " + it.label() + ": " + it.value()));
         lines.addAll(remarks(project));
         return String.join("\n", lines);
     }
 
-    /** The briefing for a council or for advisers, who read neither the facts nor the warnings. */
+    /** The briefing for a council or for advisers, who read the warnings but only the totals of their sheet. */
     String forSubmission(Project project) {
         List<String> lines = assessment(project, bases.of(project));
         lines.addAll(remarks(project));
@@ -90,6 +89,7 @@ public class GateFindings {
                             + projectTexts.text(
                                     "project.findings.part", it.criterion(), it.rating(), it.points(), it.weight())));
         }
+        basis.warnings().forEach(it -> lines.add(projectTexts.text("gate.warning", factTexts.warning(it))));
         return lines;
     }
 

@@ -2,6 +2,8 @@ package org.hito.project.document;
 
 import java.util.List;
 import java.util.UUID;
+import org.hito.project.assessment.GateBasisReader;
+import org.hito.project.assessment.GateWarning;
 import org.hito.project.register.Project;
 import org.hito.project.register.ProjectSheet;
 import org.springframework.stereotype.Component;
@@ -11,20 +13,23 @@ import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Builds and parses the JSON of a project sheet, the frozen description of a project that a council receives. It holds
- * the project's view and its evidence files with their hashes.
+ * the project's view, its gate warnings and its evidence files with their hashes.
  */
 @Component
 public class ProjectSheetContent {
 
     private static final String DOCUMENTS = "documents";
+    private static final String WARNINGS = "warnings";
 
     private final ReadProject read;
     private final ProjectFiles files;
+    private final GateBasisReader bases;
     private final JsonMapper json;
 
-    ProjectSheetContent(ReadProject read, ProjectFiles files, JsonMapper json) {
+    ProjectSheetContent(ReadProject read, ProjectFiles files, GateBasisReader bases, JsonMapper json) {
         this.read = read;
         this.files = files;
+        this.bases = bases;
         this.json = json;
     }
 
@@ -42,7 +47,17 @@ public class ProjectSheetContent {
                                 it.document().size(),
                                 it.document().sha256()))
                         .toList()));
+        content.set(WARNINGS, json.valueToTree(bases.of(project).warnings()));
         return content;
+    }
+
+    /** The warnings that a sheet's readers were shown. Sheets of earlier releases have none. */
+    public List<GateWarning> warnings(String text) {
+        return json.readTree(text)
+                .path(WARNINGS)
+                .valueStream()
+                .map(it -> GateWarning.valueOf(it.asString()))
+                .toList();
     }
 
     ProjectView project(ProjectSheet sheet) {

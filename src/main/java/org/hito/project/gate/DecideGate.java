@@ -17,6 +17,7 @@ import org.hito.project.assessment.GateBasis;
 import org.hito.project.assessment.GateBasisReader;
 import org.hito.project.assessment.GateDecision;
 import org.hito.project.assessment.GateDecisions;
+import org.hito.project.document.ProjectSheetContent;
 import org.hito.project.document.PromisedBaselines;
 import org.hito.project.money.LeftoverCash;
 import org.hito.project.money.ProjectFunding;
@@ -46,6 +47,7 @@ public class DecideGate {
 
     private final Projects projects;
     private final ProjectSheets sheets;
+    private final ProjectSheetContent sheetContent;
     private final GateBasisReader bases;
     private final ProjectFunding funding;
     private final PromisedBaselines promisedBaselines;
@@ -63,6 +65,7 @@ public class DecideGate {
     DecideGate(
             Projects projects,
             ProjectSheets sheets,
+            ProjectSheetContent sheetContent,
             GateBasisReader bases,
             ProjectFunding funding,
             PromisedBaselines promisedBaselines,
@@ -78,6 +81,7 @@ public class DecideGate {
             JsonMapper json) {
         this.projects = projects;
         this.sheets = sheets;
+        this.sheetContent = sheetContent;
         this.bases = bases;
         this.funding = funding;
         this.promisedBaselines = promisedBaselines;
@@ -115,7 +119,11 @@ public class DecideGate {
         return projects.change(id, project -> {
             Gate gate = project.gate();
             GateRule rule = rule(project, verdict.person());
-            GateBasis basis = bases.of(project);
+            GateBasis basis = item == null
+                    ? bases.of(project)
+                    : bases.of(project)
+                            .limitedTo(sheetContent.warnings(
+                                    sheets.ofItem(item).orElseThrow().content()));
             boolean freed = approved && project.liftAllStops();
             // Checked only for a person's decision: a council approves by voting, and a ballot must not fail.
             if (verdict.person() != null && verdict.outcome() == GateOutcome.GO) {

@@ -75,10 +75,14 @@ class SubmitProjectToCouncil {
                 List.of(new ItemDocument(text.sheetName(draft), draft.href(), draft.sha256())),
                 parties(project),
                 initiative.directing()));
-        sheets.freeze(draft.asked(body, item, null, clock.instant()));
+        ProjectSheet sheet = draft.asked(body, item, null, clock.instant());
+        sheets.freeze(sheet);
+        List<String> warnings =
+                content.warnings(sheet.content()).stream().map(Enum::name).toList();
         auditLog.record(ProjectAuditWriter.of(project, ProjectAuditEvents.BEFORE_COUNCIL)
                 .with("gate", project.gate().name())
                 .with("item", item.toString())
+                .with("warnings", warnings.isEmpty() ? null : warnings)
                 .with("sha256", draft.sha256()));
         return item;
     }

@@ -41,16 +41,21 @@ public record Deliverable(
     static List<Deliverable> replanned(List<Deliverable> before, List<Deliverable> plan) {
         List<Deliverable> result = new ArrayList<>(plan);
         List<Deliverable> unmatched = new ArrayList<>(before);
-        List<Integer> rows = new ArrayList<>(IntStream.range(0, plan.size()).boxed().toList());
+        List<Integer> rows =
+                new ArrayList<>(IntStream.range(0, plan.size()).boxed().toList());
         for (BiPredicate<Deliverable, Deliverable> same : List.<BiPredicate<Deliverable, Deliverable>>of(
                 (a, b) -> a.hasNameOf(b) && a.hasScheduleOf(b), Deliverable::hasNameOf, Deliverable::hasScheduleOf)) {
             for (Integer row : List.copyOf(rows)) {
                 Deliverable planned = plan.get(row);
-                unmatched.stream().filter(it -> same.test(it, planned)).findFirst().ifPresent(old -> {
-                    result.set(row, planned.withProgress(new Progress(old.status, old.progress, old.deviation)));
-                    unmatched.remove(old);
-                    rows.remove(row);
-                });
+                unmatched.stream()
+                        .filter(it -> same.test(it, planned))
+                        .findFirst()
+                        .ifPresent(old -> {
+                            result.set(
+                                    row, planned.withProgress(new Progress(old.status, old.progress, old.deviation)));
+                            unmatched.remove(old);
+                            rows.remove(row);
+                        });
             }
         }
         return List.copyOf(result);

@@ -73,9 +73,17 @@ class GateWarningTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"G3, 90000000, 0, true", "G4, 90000000, 0, true", "G2, 90000000, 0, false", "G3, 90000000, 1, false", "G4, 0, 0, false"})
-    void anExecutionThatSpentNothingIsWarnedOfWithoutAnyRating(Gate gate, BigDecimal released, BigDecimal spent, boolean warned) {
-        var facts = new GateFacts(released, released, released, released, spent, BigDecimal.ZERO, List.of(), DELIVERED, List.of());
+    @CsvSource({
+        "G3, 90000000, 0, true",
+        "G4, 90000000, 0, true",
+        "G2, 90000000, 0, false",
+        "G3, 90000000, 1, false",
+        "G4, 0, 0, false"
+    })
+    void anExecutionThatSpentNothingIsWarnedOfWithoutAnyRating(
+            Gate gate, BigDecimal released, BigDecimal spent, boolean warned) {
+        var facts = new GateFacts(
+                released, released, released, released, spent, BigDecimal.ZERO, List.of(), DELIVERED, List.of());
 
         assertThat(GateWarning.of(new Assessment(gate, List.of(), 0, List.of(), "", List.of()), facts))
                 .isEqualTo(warned ? List.of(GateWarning.NOTHING_SPENT) : List.of());

@@ -24,7 +24,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Reads, drafts and completes a task's form as a whole, as the REST API does. The form's ETag stands for its draft, for what it carries
- * and for the answers that a review shows.
+ * and for the answers or facts that a review or a decision shows.
  */
 @Component
 public class TaggedTaskForms {
@@ -123,6 +123,9 @@ public class TaggedTaskForms {
                 task.row().id(),
                 draft == null ? "" : draft.data(),
                 form.sources().isEmpty() ? "" : form.draft(draft).data().toString(),
+                forms.handler(task.row().form()).filter(FormHandler::decides).isPresent()
+                        ? form.initial().toString()
+                        : "",
                 reviews.answersUnderReview(task.row()).toString());
     }
 }

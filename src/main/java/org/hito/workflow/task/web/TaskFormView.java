@@ -6,6 +6,7 @@ import org.hito.form.FieldError;
 import org.hito.form.FormDataValidator;
 import org.hito.form.FormDocuments;
 import org.hito.form.HtmlFormDecoder;
+import org.hito.platform.Sha256;
 import org.hito.workflow.draft.FormDraftView;
 import org.hito.workflow.draft.FormDraftViews;
 import org.hito.workflow.draft.Merged;
@@ -101,9 +102,18 @@ class TaskFormView {
         model.addAttribute(
                 "replacedField",
                 task.briefing() == null ? null : task.briefing().replacedField());
+        model.addAttribute("briefingHash", briefingHash(task, form));
         model.addAttribute("formDraft", opened.secret() ? null : draft);
         model.addAttribute(
                 "form", browser.view(form, shown, errors, initiative(task), LocaleContextHolder.getLocale()));
+    }
+
+    /** Stands for the facts in the task's briefing, whose text is in the field that it replaces. Null if there is none. */
+    static @Nullable String briefingHash(TaskDetails task, PreparedForm form) {
+        var briefing = task.briefing();
+        return briefing == null
+                ? null
+                : Sha256.hex(form.initial().path(briefing.replacedField()).toString());
     }
 
     private FormDocuments documents(TaskDetails task) {

@@ -14,6 +14,7 @@ import org.hito.form.FormInvalid;
 import org.hito.form.HtmlFormDecoder;
 import org.hito.platform.AfterRequest;
 import org.hito.platform.ProblemException;
+import org.hito.platform.StateConflict;
 import org.hito.platform.idempotency.Idempotency;
 import org.hito.workflow.draft.DraftInput;
 import org.hito.workflow.draft.Merged;
@@ -197,6 +198,10 @@ class TaskSubmissionPages {
             sent.response.setStatus(HttpStatus.CONFLICT.value());
             sent.model.addAttribute("unseen", unseen);
             return again(sent, List.of());
+        }
+        String briefed = sent.typed.getFirst("_briefed");
+        if (briefed != null && !briefed.equals(TaskFormView.briefingHash(sent.task, sent.form()))) {
+            throw StateConflict.harmless("problem.briefing-changed");
         }
         var replacement = Idempotency.preparing(
                 () -> outdated.replace(sent.id, sent.form().schema().id()));
