@@ -43,7 +43,7 @@ class SameFiguresTest {
 
     /** In the order of the report's columns. */
     private static final List<String> FIELDS =
-            List.of("needed", "pledged", "received", "spent", "gap", "overdue", "projectFunds");
+            List.of("needed", "pledged", "received", "spent", "missing", "overdue", "projectFunds");
 
     private static final Locale SPANISH = Locale.forLanguageTag("es");
 
@@ -90,6 +90,7 @@ class SameFiguresTest {
         List<String> lists = List.of(reports, page(reader, "/initiatives"), page(reader, "/cockpit"));
         Map<String, Map<String, BigDecimal>> totals = new TreeMap<>();
         Map<String, Map<String, BigDecimal>> yearTotals = new TreeMap<>();
+Map<String, BigDecimal> yearMissing = new TreeMap<>();
         int year = calendar.today().getYear();
 
         for (JsonNode row : portfolio) {
@@ -121,15 +122,15 @@ class SameFiguresTest {
             }
             for (JsonNode money : status.path("money")) {
                 String currency = money.path("currency").asString();
-                Map<String, BigDecimal> figures = figures(money);
+                Map<String, BigDecimal> figures = figures(money, "missing");
                 assertShown(funding, currency, figures);
                 assertCells(row(workbook, "report.section.MONEY", name, currency), 2, figures);
-                assertThat(chapter).contains(printed(currency, figures));
+                assertThat(chapter).contains(printed(currency, figures, money.path("missing").decimalValue()));
                 if (figures.containsKey("needed")) {
                     JsonNode coverage =
                             get(reader, "/api/initiatives/" + id + "/funding").path("coverage");
                     assertThat(coverage.path("promised").decimalValue()).isEqualByComparingTo(figures.get("pledged"));
-                    assertThat(coverage.path("missing").decimalValue()).isEqualByComparingTo(figures.get("gap"));
+                    assertThat(coverage.path("missing").decimalValue()).isEqualByComparingTo(figures.get("missing"));
                 }
                 add(totals, currency, figures);
             }
@@ -137,12 +138,13 @@ class SameFiguresTest {
             assertThat(ofYear.path("dimensions")).isEqualTo(status.path("dimensions"));
             for (JsonNode money : ofYear.path("money")) {
                 String currency = money.path("currency").asString();
-                Map<String, BigDecimal> figures = figures(money);
+                Map<String, BigDecimal> figures = figures(money, "gap");
                 assertShown(overview, currency, figures);
                 assertShown(
-                        page(reader, "/initiatives/" + id + "/funding"), currency, withShortfall(reader, id, figures));
+                        page(reader, "/initiatives/" + id + "/funding"), currency, figures);
                 assertCells(row(workbook, "report.section.YEAR_MONEY", name, currency), 2, figures);
-                String line = printed(currency, figures);
+                String line = printed(currency, figures, money.path("missing").decimalValue());
+yearMissing.merge(currency, money.path("missing").decimalValue(), BigDecimal::add);
                 assertThat(line.isBlank() ? chapter : between(chapter, "Recursos de " + year, text("report.money.all")))
                         .contains(line);
                 add(yearTotals, currency, figures);
@@ -155,7 +157,7 @@ class SameFiguresTest {
             assertShown(between(reports, "data-period=\"all\"", "</section>"), total.getKey(), total.getValue());
             assertCells(row(workbook, "report.totals", total.getKey()), 1, total.getValue());
             assertThat(between(pdf, text("report.money.all"), " · IC-"))
-                    .contains(printed(total.getKey(), total.getValue()));
+                    .contains(printed(total.getKey(), total.getValue(), total.getValue().getOrDefault("missing", BigDecimal.ZERO)));
         }
         assertThat(yearTotals).containsKey("COP");
         for (var total : yearTotals.entrySet()) {
@@ -163,18 +165,8 @@ class SameFiguresTest {
                     between(reports, "data-period=\"" + year + "\"", "</section>"), total.getKey(), total.getValue());
             assertCells(row(workbook, "report.totals.year", total.getKey()), 1, total.getValue());
             assertThat(between(pdf, "Recursos de " + year, text("report.money.all")))
-                    .contains(printed(total.getKey(), total.getValue()));
+                    .contains(printed(total.getKey(), total.getValue(), yearMissing.getOrDefault(total.getKey(), BigDecimal.ZERO)));
         }
-    }
-
-    /** For a year, the funding page replaces the gap with the shortfall, which also counts the opening cash. */
-    private Map<String, BigDecimal> withShortfall(String reader, String id, Map<String, BigDecimal> figures) {
-        Map<String, BigDecimal> shown = new TreeMap<>(figures);
-        if (shown.remove("gap") != null) {
-            JsonNode funding = get(reader, "/api/initiatives/" + id + "/funding");
-            shown.put("shortfall", funding.at("/coverage/stillToFinance").decimalValue());
-        }
-        return shown;
     }
 
     @Test
@@ -313,23 +305,25 @@ class SameFiguresTest {
                 totals.computeIfAbsent(currency, it -> new HashMap<>()).merge(field, value, BigDecimal::add));
     }
 
-    /** Without a need there is no gap to show. */
-    private static Map<String, BigDecimal> figures(JsonNode money) {
+    /** A year shows its gap where all years show what is not pledged. Without a need, neither is shown. */
+    private static Map<String, BigDecimal> figures(JsonNode money, String lacking) {
         return FIELDS.stream()
-                .filter(it -> money.path(it.equals("gap") ? "needed" : it).isNumber())
+                .map(it -> it.equals("missing") ? lacking : it)
+                .filter(it -> money.path(it.equals(lacking) ? "needed" : it).isNumber())
                 .collect(Collectors.toMap(it -> it, it -> money.path(it).decimalValue()));
     }
 
     private static void assertCells(Row row, int first, Map<String, BigDecimal> figures) {
         figures.forEach((field, value) -> assertThat(
-                        row.getCellAsNumber(first + FIELDS.indexOf(field)).orElseThrow())
+                        row.getCellAsNumber(first + FIELDS.indexOf(field.replace("gap", "missing"))).orElseThrow())
                 .as(field)
                 .isEqualByComparingTo(value));
     }
 
-    /** The operating funds, with the surplus, so that the gap can be checked. The PDF leaves out a row of zeros. */
-    private static String printed(String currency, Map<String, BigDecimal> figures) {
+    /** The operating funds, with the surplus, which follows from what is not pledged. The PDF leaves out a row of zeros. */
+    private static String printed(String currency, Map<String, BigDecimal> figures, BigDecimal missing) {
         List<BigDecimal> row = new ArrayList<>(FIELDS.subList(0, FIELDS.indexOf("overdue")).stream()
+.map(it -> it.equals("missing") && figures.containsKey("gap") ? "gap" : it)
                 .filter(figures::containsKey)
                 .map(figures::get)
                 .toList());
@@ -337,7 +331,7 @@ class SameFiguresTest {
             return " ";
         }
         if (figures.containsKey("needed")) {
-            Optional.of(figures.get("pledged").add(figures.get("gap")).subtract(figures.get("needed")))
+            Optional.of(figures.get("pledged").add(missing).subtract(figures.get("needed")))
                     .filter(it -> it.signum() != 0)
                     .ifPresent(it -> row.add(2, it));
         }

@@ -151,29 +151,28 @@ public class Briefs {
 
     private List<Line> funds(Health status) {
         return status.money().stream()
-                .map(it -> funds(texts.get("brief.funds.title", it.currency()), it, true))
+                .map(it -> funds(texts.get("brief.funds.title", it.currency()), it, "brief.funds.all"))
                 .toList();
     }
 
     /** Until a plan is approved, the year's need is only the estimate of phase III, and the plan's own cost says more. */
     private List<Line> fundsOfYear(UUID initiative, int year) {
         FundingPeriod period = funding.of(initiative, year);
-        return period.totals().stream()
-                .map(Health.Money::of)
+        return Health.Money.of(period.totals(), period.gap()).stream()
                 .map(it ->
-                        funds(texts.get("brief.funds.year", String.valueOf(year), it.currency()), it, period.planned()))
+                        funds(texts.get("brief.funds.year", String.valueOf(year), it.currency()), it, period.planned() ? "brief.funds.needed" : "brief.funds"))
                 .toList();
     }
 
-    private Line funds(String title, Health.Money money, boolean withNeed) {
+    private Line funds(String title, Health.Money money, String key) {
         return Line.of(
                 title,
                 texts.get(
-                        withNeed && money.needed() != null ? "brief.funds.needed" : "brief.funds",
+                        money.needed() != null ? key : "brief.funds",
                         texts.number(money.pledged()),
                         texts.number(money.received()),
                         texts.number(money.needed()),
-                        texts.number(money.gap())));
+                        texts.number(money.gap()), texts.number(money.missing()), money.gap().signum()));
     }
 
     private List<Line> risks(Facts facts) {

@@ -60,26 +60,8 @@ public class FundingTables {
                         text.get("report.funding", String.valueOf(summary.year()), total.currency()),
                         COVERAGE,
                         rows,
-                        summary.lines().stream()
-                                .flatMap(it -> cashBeyondPledges(
-                                        it.initiative().name(), summary.fundsOf(it), total.currency()))
-                                .collect(Collectors.joining(" ")))
+                        text.get("funding.gap.note"))
                 .withTotal();
-    }
-
-    /** A gap counts only the pledges that are due in its year, so it can be wide although earlier pledges paid for the year. */
-    private Stream<String> cashBeyondPledges(String initiative, YearFunds funds, String currency) {
-        boolean hasGap = funds.money().stream()
-                .anyMatch(it -> it.currency().equals(currency) && it.gap().signum() > 0);
-        return funds.cash().stream()
-                .filter(it -> hasGap
-                        && !it.projects()
-                        && it.currency().equals(currency)
-                        && it.opening().add(it.received()).compareTo(it.pledged()) > 0)
-                .map(it -> text.get(
-                        "report.funding.cash",
-                        initiative,
-                        text.format(it.opening().add(it.received()))));
     }
 
     /** Operations beside projects. */
@@ -125,7 +107,7 @@ public class FundingTables {
                 .anyMatch(it -> it != null && it.signum() != 0);
     }
 
-    /** The operating funds. The surplus follows the pledges, so that need − pledges + surplus = gap. */
+    /** The operating funds. The surplus follows the pledges, so that need − pledges + surplus is what is not pledged. */
     ReportTable totals(String title, ReportSection section, List<Money> totals) {
         // The table of operations and projects has the overdue pledges and the project funds.
         List<String> columns =
@@ -134,7 +116,7 @@ public class FundingTables {
         columns.add(position, "surplus");
         List<List<Object>> rows = ReportRows.rows(
                 totals.stream().filter(FundingTables::hasOperations).toList(), money -> {
-                    List<Object> cells = new ArrayList<>(ReportRows.money(money));
+                    List<Object> cells = new ArrayList<>(ReportRows.money(section, money));
                     BigDecimal surplus = surplus(money);
                     cells.add(position, surplus.signum() == 0 ? ReportRows.BLANK : surplus);
                     return cells;
@@ -153,7 +135,7 @@ public class FundingTables {
     public BigDecimal surplus(Money total) {
         return total.needed() == null
                 ? BigDecimal.ZERO
-                : total.pledged().add(total.gap()).subtract(total.needed());
+                : total.pledged().add(total.missing()).subtract(total.needed());
     }
 
     private static boolean hasBudget(Money money) {

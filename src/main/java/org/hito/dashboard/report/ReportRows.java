@@ -1,5 +1,6 @@
 package org.hito.dashboard.report;
 
+import java.math.BigDecimal;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -65,8 +66,8 @@ class ReportRows {
             case INITIATIVES -> List.of(initiative(line));
             case MILESTONES -> rows(line.stations(), it -> milestone(line, it));
             case PENDING -> rows(reportChapter.pending(), it -> row(it.title(), it.forum(), it.since(), it.due()));
-            case MONEY -> rows(line.money(), ReportRows::money);
-            case YEAR_MONEY -> rows(reportChapter.funds().money(), ReportRows::money);
+            case MONEY -> rows(line.money(), it -> money(section, it));
+            case YEAR_MONEY -> rows(reportChapter.funds().money(), it -> money(section, it));
             case BUDGET_LINES -> rows(reportChapter.funds().budgetLines(), this::budgetLine);
             case DECISIONS ->
                 rows(
@@ -87,14 +88,15 @@ class ReportRows {
         };
     }
 
-    static List<Object> money(Health.Money it) {
+    static List<Object> money(ReportSection section, Health.Money it) {
+BigDecimal lacking = section == ReportSection.YEAR_MONEY ? it.gap() : it.missing();
         return row(
                 it.currency(),
                 it.needed(),
                 it.pledged(),
                 it.received(),
                 it.spent(),
-                it.needed() == null ? null : it.gap(),
+                it.needed() == null ? null : lacking,
                 it.overdue(),
                 it.projectFunds());
     }

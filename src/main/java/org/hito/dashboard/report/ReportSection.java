@@ -26,7 +26,7 @@ enum ReportSection {
             "health.money.pledged",
             "health.money.received",
             "health.money.spent",
-            "health.money.gap",
+            "health.money.missing",
             "health.money.overdue",
             "health.money.projectFunds"),
     DECISIONS("decision", "outcome", "day"),

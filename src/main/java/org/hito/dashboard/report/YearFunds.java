@@ -14,6 +14,6 @@ import org.hito.finance.totals.PeriodCash;
 public record YearFunds(List<Money> money, List<BudgetLineTotal> budgetLines, List<PeriodCash> cash) {
 
     static YearFunds of(FundingPeriod period) {
-        return new YearFunds(period.totals().stream().map(Money::of).toList(), period.budgetLines(), period.cash());
+        return new YearFunds(Money.of(period.totals(), period.gap()), period.budgetLines(), period.cash());
     }
 }

@@ -1,5 +1,6 @@
 package org.hito.dashboard.status;
 
+import org.hito.finance.totals.YearGap;
 import io.swagger.v3.oas.annotations.media.Schema;
 import java.math.BigDecimal;
 import java.time.LocalDate;
@@ -56,7 +57,8 @@ public record Health(
      * Totals in one currency, in cash and in kind. All except {@code projectFunds} are operating funds.
      *
      * @param needed null if there is no resource plan in this currency
-     * @param gap the part of the need that nobody has pledged
+     * @param gap what the year's budget lacks after its opening cash, its receipts and what is outstanding. Beside the totals of all years, it is that of the current year
+     * @param missing the part of the need that nobody has pledged
      * @param overdue the outstanding part of the pledges whose due date has passed
      * @param projectFunds pledged to projects
      */
@@ -68,17 +70,23 @@ public record Health(
             BigDecimal received,
             BigDecimal spent,
             BigDecimal gap,
+BigDecimal missing,
             BigDecimal overdue,
             BigDecimal projectFunds) {
 
-        public static Money of(CurrencyTotals totals) {
+        public static List<Money> of(List<CurrencyTotals> totals, @Nullable YearGap gap) {
+            return totals.stream().map(it -> of(it, gap)).toList();
+        }
+
+        private static Money of(CurrencyTotals totals, @Nullable YearGap gap) {
             return new Money(
                     totals.currency(),
                     totals.needed(),
                     totals.operating().promised(),
                     totals.operating().received(),
                     totals.operating().spent(),
-                    totals.gap(),
+                    YearGap.amountIn(gap, totals.currency()),
+totals.missing(),
                     totals.overdue(),
                     totals.projects().promised());
         }
@@ -93,7 +101,7 @@ public record Health(
                 initiative,
                 overall,
                 dimensions,
-                period.totals().stream().map(Money::of).toList(),
+                Money.of(period.totals(), period.gap()),
                 rescheduled);
     }
 

@@ -144,7 +144,7 @@ public class InitiativeHealth {
                 facts.initiative().id(),
                 ratings.stream().map(Rating::level).reduce(Level.NOT_APPLICABLE, Level::worse),
                 List.copyOf(ratings),
-                facts.funding().totals().stream().map(Money::of).toList(),
+                Money.of(facts.funding().totals(), facts.funding().gap()),
                 RescheduledItem.find(facts).stream()
                         .filter(readable::contains)
                         .map(it -> new Rescheduled(

@@ -23,7 +23,7 @@ public record CurrencyTotals(
     }
 
     /** The part of the need that nobody has pledged. */
-    public BigDecimal gap() {
+    public BigDecimal missing() {
         return coverage == null ? BigDecimal.ZERO : coverage.missing();
     }
 }

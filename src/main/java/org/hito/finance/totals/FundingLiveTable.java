@@ -1,5 +1,7 @@
 package org.hito.finance.totals;
 
+import org.hito.platform.CommunityCalendar;
+import java.math.BigDecimal;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -30,14 +32,17 @@ class FundingLiveTable implements RecordDeclaration {
             """;
 
     private final FundingPeriods periods;
+private final CommunityCalendar calendar;
 
-    FundingLiveTable(FundingPeriods periods) {
+    FundingLiveTable(FundingPeriods periods, CommunityCalendar calendar) {
         this.periods = periods;
+this.calendar = calendar;
     }
 
     @Override
     public List<RecordType<?>> recordTypes() {
         Lookup<CurrencyTotals> totals = this::totals;
+Lookup<BigDecimal> gaps = this::gaps;
         LiveTable table = LiveTable.of("funding", ROWS, "/initiatives/{it.initiative}/funding")
                 .keyedByText("(it.initiative || '" + SEPARATOR + "' || it.currency)")
                 .initiative("it.initiative")
@@ -46,7 +51,7 @@ class FundingLiveTable implements RecordDeclaration {
                 .computed("pledged", Type.DECIMAL, totals, it -> it.operating().promised())
                 .computed("received", Type.DECIMAL, totals, it -> it.operating().received())
                 .computed("spent", Type.DECIMAL, totals, it -> it.operating().spent())
-                .computed("gap", Type.DECIMAL, totals, CurrencyTotals::gap)
+                .computed("gap", Type.DECIMAL, gaps, it -> it)
                 .computed("overdue", Type.DECIMAL, totals, CurrencyTotals::overdue)
                 .computed(
                         "projectFunds",
@@ -57,16 +62,24 @@ class FundingLiveTable implements RecordDeclaration {
                         "projectSpent",
                         Type.DECIMAL,
                         totals,
-                        it -> it.projects().spent());
+                        it -> it.projects().spent())
+.computed("missing", Type.DECIMAL, totals, CurrencyTotals::missing);
         return List.of(RecordType.withoutTable("funding-totals")
                 .readableBy(ReadRule.READERS)
                 .liveTable(table));
     }
 
+    private static UUID initiative(String key) {
+        return UUID.fromString(key.substring(0, key.indexOf(SEPARATOR)));
+    }
+
+    private Map<String, BigDecimal> gaps(List<String> keys) {
+        Map<UUID, YearGap> gaps = periods.gaps(keys.stream().map(FundingLiveTable::initiative).toList(), calendar.today(), Map.of());
+        return keys.stream().distinct().collect(Collectors.toMap(it -> it, it -> YearGap.amountIn(gaps.get(initiative(it)), it.split(SEPARATOR, 2)[1])));
+    }
+
     private Map<String, CurrencyTotals> totals(List<String> keys) {
-        Set<UUID> initiatives = keys.stream()
-                .map(it -> UUID.fromString(it.substring(0, it.indexOf(SEPARATOR))))
-                .collect(Collectors.toSet());
+        Set<UUID> initiatives = keys.stream().map(FundingLiveTable::initiative).collect(Collectors.toSet());
         Map<String, CurrencyTotals> rows = new HashMap<>();
         periods.of(initiatives, null)
                 .forEach((id, period) -> period.totals().forEach(it -> rows.put(id + SEPARATOR + it.currency(), it)));

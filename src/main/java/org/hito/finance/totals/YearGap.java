@@ -1,5 +1,6 @@
 package org.hito.finance.totals;
 
+import org.jspecify.annotations.Nullable;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.time.LocalDate;
@@ -10,7 +11,7 @@ import org.hito.finance.contribution.ResourcePlan;
 import org.hito.organisation.register.NormalisedNumbers;
 
 /**
- * The part of a calendar year's operating budget that neither cash nor pledges cover. Unlike {@link FundingCoverage#missing}, it counts the opening cash, and a pledge that was paid in advance only once.
+ * The funding gap: the part of a calendar year's operating budget that neither cash nor pledges cover. Unlike {@link FundingCoverage#missing}, it counts the opening cash, and a pledge that was paid in advance only once.
  *
  * @param percent of the budget, rounded up
  */
@@ -35,6 +36,11 @@ public record YearGap(int year, BigDecimal amount, String currency, int percent)
                         .divide(budget.needed().max(BigDecimal.ONE), 0, RoundingMode.UP)
                         .intValue();
         return new YearGap(year, NormalisedNumbers.number(amount), budget.currency(), percent);
+    }
+
+    /** Zero without a budget for the year in that currency. */
+    public static BigDecimal amountIn(@Nullable YearGap gap, String currency) {
+        return gap != null && gap.currency.equals(currency) ? gap.amount : BigDecimal.ZERO;
     }
 
     /** Goods count in the year of their pledge, whenever they arrive. */

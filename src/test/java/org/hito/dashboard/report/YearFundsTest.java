@@ -1,5 +1,20 @@
 package org.hito.dashboard.report;
 
+import org.dhatim.fastexcel.reader.Sheet;
+import org.dhatim.fastexcel.reader.Row;
+import org.dhatim.fastexcel.reader.ReadableWorkbook;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.hito.journey.DownloadedText;
+import java.io.ByteArrayInputStream;
+import java.util.regex.Pattern;
+import java.util.ArrayList;
+import java.time.LocalDate;
+import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.get;
+import org.hito.creation.phase.CreationFixture;
+import org.hito.council.round.matter.PutToVote;
+import org.hito.council.item.Question;
+import org.hito.council.item.MatterType;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
@@ -66,6 +81,71 @@ class YearFundsTest {
                 .isEqualTo(1800);
     }
 
+    /** The budget is 600, and 100 are due this year. With 600 in the bank, nothing is lacking. */
+    @ParameterizedTest
+    @CsvSource({"170, 330", "600, 0"})
+    void everyPageFileAndCallShowsOneGap(int inBank, int gap) throws Exception {
+        LocalDate lastYear = money.today.minusYears(1);
+        money.receive(money.pledge(inBank, "due", lastYear, "purpose", "Arranque"), inBank, "day", lastYear);
+        JsonNode status = money.get(money.path() + "/status");
+        JsonNode row = money.get("/api/tables/funding.json").at("/items/0");
+
+        assertThat(List.of(
+                        status.at("/money/0/gap"),
+                        money.get(money.path() + "/status?year=" + money.today.getYear()).at("/money/0/gap"),
+                        money.get(money.path() + "/funding").at("/coverage/stillToFinance"),
+                        money.get("/api/portfolio").at("/items/0/health/money/0/gap"),
+                        row.path("gap")))
+                .extracting(JsonNode::intValue)
+                .containsOnly(gap);
+        assertThat(List.of(status.at("/money/0/missing"), row.path("missing")))
+                .extracting(JsonNode::intValue)
+                .containsOnly(1300 - inBank);
+        for (String page : List.of(overview, overview + "/funding", "/reports")) {
+            assertThat(found(money.page(page), "data-money=\"gap\">([^<]+)")).as(page).containsOnly(gap);
+        }
+        assertThat(money.page(overview + "/funding?year=all")).contains("Sin comprometer").doesNotContain("Por financiar");
+        List<Integer> unlessZero = gap == 0 ? List.of() : List.of(gap);
+        assertThat(found(status.toString(), "Falta financiar (\\d+)")).isEqualTo(unlessZero);
+        assertThat(found(brief(), "Por financiar en el año en curso: (\\d+)")).isEqualTo(unlessZero);
+        assertThat(gapsInWorkbook()).containsExactly(gap, gap);
+        assertThat(DownloadedText.of(report("pdf")).replaceAll("\\s+", " "))
+                .contains("Por financiar COP 600 100 0 0 " + gap);
+    }
+
+    private static List<Integer> found(String text, String pattern) {
+        return Pattern.compile(pattern).matcher(text).results().map(it -> Integer.valueOf(it.group(1))).toList();
+    }
+
+    private byte[] report(String format) throws Exception {
+        return money.api.mvc()
+                .perform(get("/api/portfolio/report?format=" + format).with(money.api.as().person(money.stage.director())))
+                .andReturn().getResponse().getContentAsByteArray();
+    }
+
+    /** The first figure under each heading of the gap. */
+    private List<Integer> gapsInWorkbook() throws Exception {
+        List<Integer> gaps = new ArrayList<>();
+        try (ReadableWorkbook workbook = new ReadableWorkbook(new ByteArrayInputStream(report("xlsx")))) {
+            for (Sheet sheet : workbook.getSheets().toList()) {
+                List<Row> rows = sheet.read();
+                rows.stream().limit(1).flatMap(Row::stream)
+                        .filter(it -> it != null && it.getText().equals("Por financiar"))
+                        .forEach(it -> gaps.add(rows.get(1).getCell(it.getColumnIndex()).asNumber().intValue()));
+            }
+        }
+        return gaps;
+    }
+
+    /** The page of a vote on a motion, which has the council's brief. */
+    private String brief() {
+        CreationFixture fixture = money.bean(CreationFixture.class);
+        Question motion = new Question(fixture.initiative(money.stage).body(), MatterType.MOTION, money.stage.initiative(), null, 1,
+                "Feria", "Ir a la feria.", List.of(), List.of(), money.stage.director());
+        fixture.as(money.stage.director(), () -> fixture.inTransaction(() -> money.bean(PutToVote.class).execute(motion)));
+        return money.api.page(fixture.chair(money.stage), "/rounds/" + fixture.openRound(money.stage).id());
+    }
+
     @Test
     void anEndedInitiativeLeadsWithAllYearsAndAddsNoBudgetToTheReport() {
         money.post(200, money.path() + "/withdraw", Map.of("grounds", "Cambiaron las prioridades"));
@@ -102,8 +182,8 @@ class YearFundsTest {
                 .allSatisfy(html -> assertThat(html)
                         .contains("data-money=\"needed\">" + budget + "<", "data-money=\"gap\">" + gap + "<"));
         assertThat(money.page(overview + "/funding"))
-                .contains("data-money=\"needed\">" + budget + "<", "data-money=\"shortfall\">" + gap + "<");
-        assertThat(reports[1]).contains("data-money=\"needed\">1.800<", "data-money=\"gap\">1.300<");
+                .contains("data-money=\"needed\">" + budget + "<", "data-money=\"gap\">" + gap + "<");
+        assertThat(reports[1]).contains("data-money=\"needed\">1.800<", "data-money=\"missing\">1.300<");
     }
 
     /** A plan for this year that is not approved, with one action for each amount. */

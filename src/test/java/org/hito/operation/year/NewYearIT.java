@@ -38,7 +38,7 @@ class NewYearIT extends YearTestBase {
 
         assertThat(read(home + "/funding").at(gap).asLong()).isEqualTo(before - 660);
         String shown = String.format(Locale.GERMANY, "%,d", before - 660);
-        assertThat(page(home + "/funding")).contains("data-money=\"shortfall\">" + shown);
+        assertThat(page(home + "/funding")).contains("data-money=\"gap\">" + shown);
         assertThat(read(home + "/status").toString())
                 .contains("Falta financiar " + shown, "del presupuesto de " + (year + 1));
     }
