@@ -86,7 +86,7 @@ class ProjectPage {
                 access.seesExpenses(project) ? spendings.page(project.id(), after, SPENDINGS) : PageOf.empty();
         model.addAttribute("seesGroup", access.seesExpenses(project));
         model.addAttribute("spendings", spent);
-        model.addAttribute("readsLedger", !spent.items().isEmpty() && team.readsConfidential(project.initiative()));
+        model.addAttribute("readsLedger", team.readsConfidential(project.initiative()));
         model.addAttribute("receipts", receipts(project, spent.items()));
         model.addAttribute("late", access.seesWork(project) ? read.addedLater(project) : null);
         model.addAttribute("maySpend", commands.permits(RecordSpending.class, project));

@@ -1,5 +1,6 @@
 package org.hito.finance.statement;
 
+import org.hito.platform.RequestCache;
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -25,6 +26,10 @@ public class StatementDifferences {
     /** When a contribution could last have entered a period: it was recorded, corrected, or got an entry older than itself. */
     private record Touched(UUID id, Instant at) {}
 
+    private record Changes(List<StatementDifference> unreported, List<StatementDifference> reported) {}
+
+    private record Key(UUID funder) {}
+
     private final JdbcClient jdbc;
     private final StatementQueries queries;
     private final InitiativeAccess access;
@@ -43,9 +48,27 @@ public class StatementDifferences {
      * in periods that begin before its end.
      */
     public List<StatementDifference> toReport(UUID funder, StatementScope scope) {
-        List<ReportedFigures> issued = baselines(funder);
+        return readable(funder).unreported().stream()
+                .filter(it -> scope.initiative() == null || it.initiative().equals(scope.initiative()))
+                .filter(it -> it.from() == null || scope.reaches(it.from()))
+                .filter(it -> scope.chosen().isEmpty() || scope.chosen().contains(it.contribution()))
+                .toList();
+    }
+
+    /** Whether the current user may read an amount of this statement that has changed, even if a later one has reported that. */
+    public boolean hasChanged(IssuedStatement statement) {
+        Changes changes = readable(statement.organisation());
+        return !statement.annulled() && Stream.concat(changes.unreported().stream(), changes.reported().stream())
+                .anyMatch(it -> it.statement() == statement.number());
+    }
+
+    private Changes readable(UUID funder) {
+        return RequestCache.read(new Key(funder), () -> readable(funder, baselines(funder)));
+    }
+
+    private Changes readable(UUID funder, List<ReportedFigures> issued) {
         if (issued.isEmpty()) {
-            return List.of();
+            return new Changes(List.of(), List.of());
         }
         List<UUID> readable = access.bindWithoutSeats(
                         jdbc.sql("SELECT id FROM initiative_view i WHERE id = ANY (:ids) AND " + InitiativeAccess.SEEN))
@@ -53,14 +76,11 @@ public class StatementDifferences {
                         "ids",
                         issued.stream()
                                 .flatMap(it -> it.initiatives().stream())
-                                .filter(it -> scope.initiative() == null || it.equals(scope.initiative()))
                                 .toArray(UUID[]::new))
                 .query((row, n) -> row.getObject("id", UUID.class))
                 .list();
-        return compare(funder, issued, readable).stream()
-                .filter(it -> it.from() == null || scope.reaches(it.from()))
-                .filter(it -> scope.chosen().isEmpty() || scope.chosen().contains(it.contribution()))
-                .toList();
+        return new Changes(compare(funder, issued, readable), issued.stream().flatMap(it -> it.reported().stream())
+                .filter(it -> readable.contains(it.initiative())).toList());
     }
 
     /** All differences in one initiative that no statement has reported, regardless of the current user. */

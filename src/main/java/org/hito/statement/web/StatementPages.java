@@ -1,5 +1,6 @@
 package org.hito.statement.web;
 
+import org.hito.finance.statement.StatementDifferences;
 import java.util.List;
 import java.util.UUID;
 import org.hito.finance.statement.IssuedStatement;
@@ -31,7 +32,7 @@ import org.springframework.web.bind.annotation.RequestParam;
 @Controller
 class StatementPages {
 
-    record IssuedRow(IssuedStatement statement, String issuer, boolean mayAnnul) {}
+    record IssuedRow(IssuedStatement statement, String issuer, boolean mayAnnul, boolean changed) {}
 
     private final Funders funders;
     private final FunderStatements statements;
@@ -40,6 +41,7 @@ class StatementPages {
     private final InitiativeFrames frames;
     private final IssuedStatements issued;
     private final StatementPermissions permissions;
+    private final StatementDifferences differences;
     private final People people;
     private final CommunityCalendar calendar;
 
@@ -51,6 +53,7 @@ class StatementPages {
             InitiativeFrames frames,
             IssuedStatements issued,
             StatementPermissions permissions,
+StatementDifferences differences,
             People people,
             CommunityCalendar calendar) {
         this.funders = funders;
@@ -60,6 +63,7 @@ class StatementPages {
         this.frames = frames;
         this.issued = issued;
         this.permissions = permissions;
+this.differences = differences;
         this.people = people;
         this.calendar = calendar;
     }
@@ -117,6 +121,6 @@ class StatementPages {
         return new IssuedRow(
                 it,
                 people.find(it.person()).map(PersonView::displayName).orElse(""),
-                !it.annulled() && permissions.of(it.initiatives()).isGranted());
+                !it.annulled() && permissions.of(it.initiatives()).isGranted(), differences.hasChanged(it));
     }
 }

@@ -1,5 +1,7 @@
 package org.hito.finance.totals;
 
+import org.springframework.context.ApplicationContext;
+import org.hito.finance.MoneyFixture;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.get;
 import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.multipart;
@@ -51,6 +53,15 @@ class FundingPagesTest {
     @BeforeEach
     void register() {
         stage = fixture.registered();
+    }
+
+    @Test
+    void aProjectLinksToItsPledges(@Autowired ApplicationContext context) {
+        MoneyFixture money = new MoneyFixture(context);
+        String project = money.project();
+        String pledge = money.pledge(100, "project", project);
+
+        assertThat(money.page("/projects/" + project)).contains("href=\"/contributions/" + pledge + "\"");
     }
 
     @Test

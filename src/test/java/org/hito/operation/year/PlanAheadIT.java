@@ -30,6 +30,21 @@ class PlanAheadIT extends YearTestBase {
     RunningYears running;
 
     @Test
+    void aYearInPlanningLinksToItsTaskAndThenToItsVote() {
+        moveTo(LocalDate.of(year, 11, 3));
+        send(201, home + "/years", Map.of("year", year + 1));
+        String next = home + "/years/" + (year + 1);
+        String task = "btn-sm\" href=\"/tasks/";
+        assertThat(page(next)).containsOnlyOnce(task).doesNotContain("Ver la votación del plan");
+
+        plan(action("Feria", year + 1, 15));
+
+        assertThat(page(next))
+                .contains("/rounds/" + creation.openRound(stage).id() + "\">Ver la votación del plan")
+                .doesNotContain(task);
+    }
+
+    @Test
     void anActionThatWasFinishedAfterThePlanWasApprovedGivesATodo() {
         moveTo(LocalDate.of(year, 11, 3));
         send(201, home + "/years", Map.of("year", year + 1));

@@ -101,6 +101,8 @@ class IssuedStatementTest {
         issue(Map.of("from", past.plusDays(1), "to", past.plusDays(5)));
         money.receive(pledge, 10);
         assertThat(notices()).isEmpty();
+        String mark = "Sus cifras cambiaron";
+        assertThat(money.page(path)).doesNotContain(mark);
 
         money.correct(200, "movement", receipt, "amount", 450);
         money.spend(pledge, 50, "day", past, "concept", "Olvidado");
@@ -112,9 +114,10 @@ class IssuedStatementTest {
                         "OPENING_BALANCE 4500 400",
                         "OUTSTANDING 4500 8550");
         assertThat(notices()).singleElement().asString().contains(name(funder));
-        assertThat(money.page(path)).contains("Cambios en periodos emitidos");
+        assertThat(money.page(path)).contains("Cambios en periodos emitidos", mark);
 
         JsonNode next = issue(Map.of("from", past.plusDays(6)));
+        assertThat(money.page(path).split(mark)).as("the two earlier statements stay marked").hasSize(3);
         assertThat(JSON.readTree(file(next, "json")).path("differences")).hasSize(5);
         PdfUa.assertConforms(file(next, "pdf"));
         assertThat(DownloadedText.of(file(next, "pdf"))).contains("Olvidado");
