@@ -72,6 +72,22 @@ class PlanSpendingIT extends YearTestBase {
     }
 
     @Test
+    void theCouncilSeesThePlansTotalOnceItGivesAwayNoSingleExpense() {
+        MoneyFixture money = new MoneyFixture(context, stage);
+        move(pledge, "spendings", 7, today, Map.of("action", actionId(0)));
+        move(pledge, "spendings", 2, today, Map.of("action", actionId(1)));
+        move(pledge, "spendings", 2, today, Map.of("action", actionId(1)));
+        assertThat(money.api.page(creation.chair(stage), home + "/years")).doesNotContain(">11.000.000 COP");
+
+        move(pledge, "spendings", 6, today, Map.of("action", actionId(2)));
+
+        assertThat(spent(readByCouncil())).containsExactly("null", "4000000", "null");
+        assertThat(money.api.page(creation.chair(stage), home + "/years"))
+                .contains(">17.000.000 COP", "Los consejos no leen gastos individuales")
+                .doesNotContain(">7.000.000 COP", ">6.000.000 COP");
+    }
+
+    @Test
     void anActionWithExpensesIsDroppedAndNotAnnulled() {
         String added = send(201, home + "/actions", Map.of("data", action("Taller", year, 1)))
                 .path("id")

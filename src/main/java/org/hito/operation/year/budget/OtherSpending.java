@@ -24,6 +24,11 @@ public record OtherSpending(BigDecimal unassigned, BigDecimal otherPlans, BigDec
                 sum(parts, ExpenseActions.YearPart::inYear));
     }
 
+    /** What the plan's actions spent together. */
+    public BigDecimal ofPlan() {
+        return total.subtract(unassigned).subtract(otherPlans).add(otherYears);
+    }
+
     private static BigDecimal sum(List<ExpenseActions.YearPart> parts, Predicate<ExpenseActions.YearPart> which) {
         return NormalisedNumbers.number(parts.stream()
                 .filter(which)

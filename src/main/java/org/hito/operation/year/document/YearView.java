@@ -1,5 +1,6 @@
 package org.hito.operation.year.document;
 
+import org.hito.organisation.register.NormalisedNumbers;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.swagger.v3.oas.annotations.media.Schema;
 import java.math.BigDecimal;
@@ -140,7 +141,11 @@ public record YearView(
     }
 
     public @Nullable BigDecimal totalSpent() {
-        return budget().totalSpent();
+        return otherSpent == null ? budget().totalSpent() : NormalisedNumbers.number(otherSpent.ofPlan());
+    }
+
+    public boolean withholdsSpending() {
+        return budget().totalSpent() == null;
     }
 
     private YearBudget budget() {
