@@ -90,7 +90,7 @@ class SameFiguresTest {
         List<String> lists = List.of(reports, page(reader, "/initiatives"), page(reader, "/cockpit"));
         Map<String, Map<String, BigDecimal>> totals = new TreeMap<>();
         Map<String, Map<String, BigDecimal>> yearTotals = new TreeMap<>();
-Map<String, BigDecimal> yearMissing = new TreeMap<>();
+        Map<String, BigDecimal> yearMissing = new TreeMap<>();
         int year = calendar.today().getYear();
 
         for (JsonNode row : portfolio) {
@@ -125,7 +125,9 @@ Map<String, BigDecimal> yearMissing = new TreeMap<>();
                 Map<String, BigDecimal> figures = figures(money, "missing");
                 assertShown(funding, currency, figures);
                 assertCells(row(workbook, "report.section.MONEY", name, currency), 2, figures);
-                assertThat(chapter).contains(printed(currency, figures, money.path("missing").decimalValue()));
+                assertThat(chapter)
+                        .contains(
+                                printed(currency, figures, money.path("missing").decimalValue()));
                 if (figures.containsKey("needed")) {
                     JsonNode coverage =
                             get(reader, "/api/initiatives/" + id + "/funding").path("coverage");
@@ -140,11 +142,10 @@ Map<String, BigDecimal> yearMissing = new TreeMap<>();
                 String currency = money.path("currency").asString();
                 Map<String, BigDecimal> figures = figures(money, "gap");
                 assertShown(overview, currency, figures);
-                assertShown(
-                        page(reader, "/initiatives/" + id + "/funding"), currency, figures);
+                assertShown(page(reader, "/initiatives/" + id + "/funding"), currency, figures);
                 assertCells(row(workbook, "report.section.YEAR_MONEY", name, currency), 2, figures);
                 String line = printed(currency, figures, money.path("missing").decimalValue());
-yearMissing.merge(currency, money.path("missing").decimalValue(), BigDecimal::add);
+                yearMissing.merge(currency, money.path("missing").decimalValue(), BigDecimal::add);
                 assertThat(line.isBlank() ? chapter : between(chapter, "Recursos de " + year, text("report.money.all")))
                         .contains(line);
                 add(yearTotals, currency, figures);
@@ -157,7 +158,10 @@ yearMissing.merge(currency, money.path("missing").decimalValue(), BigDecimal::ad
             assertShown(between(reports, "data-period=\"all\"", "</section>"), total.getKey(), total.getValue());
             assertCells(row(workbook, "report.totals", total.getKey()), 1, total.getValue());
             assertThat(between(pdf, text("report.money.all"), " · IC-"))
-                    .contains(printed(total.getKey(), total.getValue(), total.getValue().getOrDefault("missing", BigDecimal.ZERO)));
+                    .contains(printed(
+                            total.getKey(),
+                            total.getValue(),
+                            total.getValue().getOrDefault("missing", BigDecimal.ZERO)));
         }
         assertThat(yearTotals).containsKey("COP");
         for (var total : yearTotals.entrySet()) {
@@ -165,7 +169,10 @@ yearMissing.merge(currency, money.path("missing").decimalValue(), BigDecimal::ad
                     between(reports, "data-period=\"" + year + "\"", "</section>"), total.getKey(), total.getValue());
             assertCells(row(workbook, "report.totals.year", total.getKey()), 1, total.getValue());
             assertThat(between(pdf, "Recursos de " + year, text("report.money.all")))
-                    .contains(printed(total.getKey(), total.getValue(), yearMissing.getOrDefault(total.getKey(), BigDecimal.ZERO)));
+                    .contains(printed(
+                            total.getKey(),
+                            total.getValue(),
+                            yearMissing.getOrDefault(total.getKey(), BigDecimal.ZERO)));
         }
     }
 
@@ -315,7 +322,8 @@ yearMissing.merge(currency, money.path("missing").decimalValue(), BigDecimal::ad
 
     private static void assertCells(Row row, int first, Map<String, BigDecimal> figures) {
         figures.forEach((field, value) -> assertThat(
-                        row.getCellAsNumber(first + FIELDS.indexOf(field.replace("gap", "missing"))).orElseThrow())
+                        row.getCellAsNumber(first + FIELDS.indexOf(field.replace("gap", "missing")))
+                                .orElseThrow())
                 .as(field)
                 .isEqualByComparingTo(value));
     }
@@ -323,7 +331,7 @@ yearMissing.merge(currency, money.path("missing").decimalValue(), BigDecimal::ad
     /** The operating funds, with the surplus, which follows from what is not pledged. The PDF leaves out a row of zeros. */
     private static String printed(String currency, Map<String, BigDecimal> figures, BigDecimal missing) {
         List<BigDecimal> row = new ArrayList<>(FIELDS.subList(0, FIELDS.indexOf("overdue")).stream()
-.map(it -> it.equals("missing") && figures.containsKey("gap") ? "gap" : it)
+                .map(it -> it.equals("missing") && figures.containsKey("gap") ? "gap" : it)
                 .filter(figures::containsKey)
                 .map(figures::get)
                 .toList());

@@ -159,8 +159,10 @@ public class Briefs {
     private List<Line> fundsOfYear(UUID initiative, int year) {
         FundingPeriod period = funding.of(initiative, year);
         return Health.Money.of(period.totals(), period.gap()).stream()
-                .map(it ->
-                        funds(texts.get("brief.funds.year", String.valueOf(year), it.currency()), it, period.planned() ? "brief.funds.needed" : "brief.funds"))
+                .map(it -> funds(
+                        texts.get("brief.funds.year", String.valueOf(year), it.currency()),
+                        it,
+                        period.planned() ? "brief.funds.needed" : "brief.funds"))
                 .toList();
     }
 
@@ -172,7 +174,9 @@ public class Briefs {
                         texts.number(money.pledged()),
                         texts.number(money.received()),
                         texts.number(money.needed()),
-                        texts.number(money.gap()), texts.number(money.missing()), money.gap().signum()));
+                        texts.number(money.gap()),
+                        texts.number(money.missing()),
+                        money.gap().signum()));
     }
 
     private List<Line> risks(Facts facts) {

@@ -59,8 +59,7 @@ public class AchievementLoader {
         Achievements.Breakdown gains = achievements.of(ids, period.from(), period.to());
         Map<Optional<UUID>, Count> bases = periodEnd
                 .read(period, () -> list.withIds(ids).isEmpty() ? List.<Count>of() : coverage.of(ids))
-                .filter(it -> !it.isEmpty())
-                .orElseGet(() -> coverage.of(ids))
+                .orElseGet(() -> periodEnd.isPast(period) ? List.of() : coverage.of(ids))
                 .stream()
                 .collect(Collectors.toMap(it -> Optional.ofNullable(it.initiative()), it -> it));
         Map<UUID, ReportComment> commentOf = comments.latest(ids, period.from(), period.to());

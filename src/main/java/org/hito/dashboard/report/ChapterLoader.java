@@ -4,7 +4,6 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
@@ -74,6 +73,7 @@ class ChapterLoader {
         Map<UUID, YearBudget> budgetsOf = new HashMap<>(budgetsThen);
         budgetsOf.putAll(
                 budgets(ids.stream().filter(it -> !budgetsThen.containsKey(it)).toList(), state));
+        boolean past = periodEnd.isPast(period);
         return lines.stream()
                 .map(line -> {
                     UUID id = line.initiative().id();
@@ -90,7 +90,8 @@ class ChapterLoader {
                             budgetsOf.getOrDefault(id, YearBudget.NONE),
                             state.indicators().getOrDefault(id, List.of()),
                             projectsOf.getOrDefault(id, List.of()),
-                            Objects.requireNonNullElseGet(firmsThen.get(id), () -> participation.firms(id)),
+                            past ? firmsThen.getOrDefault(id, List.of()) : participation.firms(id),
+                            !past || state.recorded().contains(id),
                             isChanged(AuditStream.initiative(id)));
                 })
                 .toList();
@@ -122,6 +123,7 @@ class ChapterLoader {
                 .filter(it -> today.containsKey(it.id()))
                 .forEach(it -> shown.put(it.id(), it));
         today.values().stream()
+                .filter(it -> recorded.contains(it.initiative()))
                 .filter(it -> !calendar.dayOf(it.proposedAt()).isAfter(period.to()))
                 .forEach(it -> shown.putIfAbsent(it.id(), it));
         return projects.spentBy(List.copyOf(shown.values()), period.to());

@@ -107,7 +107,7 @@ public record ExecutiveSummary(
                 a.received().add(b.received()),
                 a.spent().add(b.spent()),
                 a.gap().add(b.gap()),
-a.missing().add(b.missing()),
+                a.missing().add(b.missing()),
                 a.overdue().add(b.overdue()),
                 a.projectFunds().add(b.projectFunds()));
     }

@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param decisions those of the reporting period
  * @param year null if none is running, or if the reader is recused from it
  * @param firms the participating firms
+ * @param recorded false for a period before Hito kept the initiative, whose projects and firms are unknown
  * @param changed whether one of its records is known to differ from the audit log
  */
 public record ReportChapter(
@@ -33,4 +34,5 @@ public record ReportChapter(
         List<RatedIndicator> indicators,
         List<ProjectSummary> projects,
         List<RegisteredParticipant> firms,
+        boolean recorded,
         boolean changed) {}

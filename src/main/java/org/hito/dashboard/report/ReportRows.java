@@ -4,6 +4,7 @@ import java.math.BigDecimal;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Function;
@@ -62,6 +63,12 @@ class ReportRows {
 
     List<List<Object>> of(ReportSection section, ReportChapter reportChapter) {
         Timeline.Line line = reportChapter.line();
+        if (!reportChapter.recorded() && (section == ReportSection.PROJECTS || section == ReportSection.FIRMS)) {
+            List<Object> cells =
+                    new ArrayList<>(Collections.nCopies(section.columns().size(), BLANK));
+            cells.set(0, text.get("report.not-recorded"));
+            return List.of(cells);
+        }
         return switch (section) {
             case INITIATIVES -> List.of(initiative(line));
             case MILESTONES -> rows(line.stations(), it -> milestone(line, it));
@@ -89,7 +96,7 @@ class ReportRows {
     }
 
     static List<Object> money(ReportSection section, Health.Money it) {
-BigDecimal lacking = section == ReportSection.YEAR_MONEY ? it.gap() : it.missing();
+        BigDecimal lacking = section == ReportSection.YEAR_MONEY ? it.gap() : it.missing();
         return row(
                 it.currency(),
                 it.needed(),

@@ -160,7 +160,8 @@ public class ReportWorkbook {
                 workbook,
                 title,
                 append(append(section.columns(), "funding.year"), "surplus"),
-                ReportRows.rows(totals, it -> append(append(ReportRows.money(section, it), year), funding.surplus(it))));
+                ReportRows.rows(
+                        totals, it -> append(append(ReportRows.money(section, it), year), funding.surplus(it))));
     }
 
     private static List<String> columns(ReportSection section) {

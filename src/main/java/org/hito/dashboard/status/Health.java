@@ -1,6 +1,5 @@
 package org.hito.dashboard.status;
 
-import org.hito.finance.totals.YearGap;
 import io.swagger.v3.oas.annotations.media.Schema;
 import java.math.BigDecimal;
 import java.time.LocalDate;
@@ -9,6 +8,7 @@ import java.util.List;
 import java.util.UUID;
 import org.hito.finance.totals.CurrencyTotals;
 import org.hito.finance.totals.FundingPeriod;
+import org.hito.finance.totals.YearGap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -70,7 +70,7 @@ public record Health(
             BigDecimal received,
             BigDecimal spent,
             BigDecimal gap,
-BigDecimal missing,
+            BigDecimal missing,
             BigDecimal overdue,
             BigDecimal projectFunds) {
 
@@ -86,7 +86,7 @@ BigDecimal missing,
                     totals.operating().received(),
                     totals.operating().spent(),
                     YearGap.amountIn(gap, totals.currency()),
-totals.missing(),
+                    totals.missing(),
                     totals.overdue(),
                     totals.projects().promised());
         }
@@ -97,12 +97,7 @@ totals.missing(),
 
     /** The same status with the money of a period. The levels do not depend on the period. */
     public Health in(FundingPeriod period) {
-        return new Health(
-                initiative,
-                overall,
-                dimensions,
-                Money.of(period.totals(), period.gap()),
-                rescheduled);
+        return new Health(initiative, overall, dimensions, Money.of(period.totals(), period.gap()), rescheduled);
     }
 
     /** The reasons of all dimensions, worst first. */

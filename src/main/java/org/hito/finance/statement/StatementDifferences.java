@@ -1,6 +1,5 @@
 package org.hito.finance.statement;
 
-import org.hito.platform.RequestCache;
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -15,6 +14,7 @@ import java.util.stream.Stream;
 import org.hito.finance.statement.StatementLedger.Pledge;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.platform.CommunityCalendar;
+import org.hito.platform.RequestCache;
 import org.hito.platform.Rows;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
@@ -58,8 +58,9 @@ public class StatementDifferences {
     /** Whether the current user may read an amount of this statement that has changed, even if a later one has reported that. */
     public boolean hasChanged(IssuedStatement statement) {
         Changes changes = readable(statement.organisation());
-        return !statement.annulled() && Stream.concat(changes.unreported().stream(), changes.reported().stream())
-                .anyMatch(it -> it.statement() == statement.number());
+        return !statement.annulled()
+                && Stream.concat(changes.unreported().stream(), changes.reported().stream())
+                        .anyMatch(it -> it.statement() == statement.number());
     }
 
     private Changes readable(UUID funder) {
@@ -74,13 +75,15 @@ public class StatementDifferences {
                         jdbc.sql("SELECT id FROM initiative_view i WHERE id = ANY (:ids) AND " + InitiativeAccess.SEEN))
                 .param(
                         "ids",
-                        issued.stream()
-                                .flatMap(it -> it.initiatives().stream())
-                                .toArray(UUID[]::new))
+                        issued.stream().flatMap(it -> it.initiatives().stream()).toArray(UUID[]::new))
                 .query((row, n) -> row.getObject("id", UUID.class))
                 .list();
-        return new Changes(compare(funder, issued, readable), issued.stream().flatMap(it -> it.reported().stream())
-                .filter(it -> readable.contains(it.initiative())).toList());
+        return new Changes(
+                compare(funder, issued, readable),
+                issued.stream()
+                        .flatMap(it -> it.reported().stream())
+                        .filter(it -> readable.contains(it.initiative()))
+                        .toList());
     }
 
     /** All differences in one initiative that no statement has reported, regardless of the current user. */

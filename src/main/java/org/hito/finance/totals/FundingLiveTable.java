@@ -1,6 +1,5 @@
 package org.hito.finance.totals;
 
-import org.hito.platform.CommunityCalendar;
 import java.math.BigDecimal;
 import java.util.HashMap;
 import java.util.List;
@@ -14,6 +13,7 @@ import org.hito.audit.record.LiveTable;
 import org.hito.audit.record.ReadRule;
 import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
+import org.hito.platform.CommunityCalendar;
 import org.springframework.stereotype.Component;
 
 /**
@@ -32,17 +32,17 @@ class FundingLiveTable implements RecordDeclaration {
             """;
 
     private final FundingPeriods periods;
-private final CommunityCalendar calendar;
+    private final CommunityCalendar calendar;
 
     FundingLiveTable(FundingPeriods periods, CommunityCalendar calendar) {
         this.periods = periods;
-this.calendar = calendar;
+        this.calendar = calendar;
     }
 
     @Override
     public List<RecordType<?>> recordTypes() {
         Lookup<CurrencyTotals> totals = this::totals;
-Lookup<BigDecimal> gaps = this::gaps;
+        Lookup<BigDecimal> gaps = this::gaps;
         LiveTable table = LiveTable.of("funding", ROWS, "/initiatives/{it.initiative}/funding")
                 .keyedByText("(it.initiative || '" + SEPARATOR + "' || it.currency)")
                 .initiative("it.initiative")
@@ -63,7 +63,7 @@ Lookup<BigDecimal> gaps = this::gaps;
                         Type.DECIMAL,
                         totals,
                         it -> it.projects().spent())
-.computed("missing", Type.DECIMAL, totals, CurrencyTotals::missing);
+                .computed("missing", Type.DECIMAL, totals, CurrencyTotals::missing);
         return List.of(RecordType.withoutTable("funding-totals")
                 .readableBy(ReadRule.READERS)
                 .liveTable(table));
@@ -74,8 +74,12 @@ Lookup<BigDecimal> gaps = this::gaps;
     }
 
     private Map<String, BigDecimal> gaps(List<String> keys) {
-        Map<UUID, YearGap> gaps = periods.gaps(keys.stream().map(FundingLiveTable::initiative).toList(), calendar.today(), Map.of());
-        return keys.stream().distinct().collect(Collectors.toMap(it -> it, it -> YearGap.amountIn(gaps.get(initiative(it)), it.split(SEPARATOR, 2)[1])));
+        Map<UUID, YearGap> gaps =
+                periods.gaps(keys.stream().map(FundingLiveTable::initiative).toList(), calendar.today(), Map.of());
+        return keys.stream()
+                .distinct()
+                .collect(Collectors.toMap(
+                        it -> it, it -> YearGap.amountIn(gaps.get(initiative(it)), it.split(SEPARATOR, 2)[1])));
     }
 
     private Map<String, CurrencyTotals> totals(List<String> keys) {

@@ -1,6 +1,5 @@
 package org.hito.finance.totals;
 
-import org.jspecify.annotations.Nullable;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.time.LocalDate;
@@ -9,6 +8,7 @@ import java.util.stream.Stream;
 import org.hito.finance.contribution.Contribution;
 import org.hito.finance.contribution.ResourcePlan;
 import org.hito.organisation.register.NormalisedNumbers;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The funding gap: the part of a calendar year's operating budget that neither cash nor pledges cover. Unlike {@link FundingCoverage#missing}, it counts the opening cash, and a pledge that was paid in advance only once.

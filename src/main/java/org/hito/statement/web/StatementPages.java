@@ -1,10 +1,10 @@
 package org.hito.statement.web;
 
-import org.hito.finance.statement.StatementDifferences;
 import java.util.List;
 import java.util.UUID;
 import org.hito.finance.statement.IssuedStatement;
 import org.hito.finance.statement.IssuedStatements;
+import org.hito.finance.statement.StatementDifferences;
 import org.hito.finance.statement.StatementPermissions;
 import org.hito.finance.statement.StatementScope;
 import org.hito.identity.People;
@@ -53,7 +53,7 @@ class StatementPages {
             InitiativeFrames frames,
             IssuedStatements issued,
             StatementPermissions permissions,
-StatementDifferences differences,
+            StatementDifferences differences,
             People people,
             CommunityCalendar calendar) {
         this.funders = funders;
@@ -63,7 +63,7 @@ StatementDifferences differences,
         this.frames = frames;
         this.issued = issued;
         this.permissions = permissions;
-this.differences = differences;
+        this.differences = differences;
         this.people = people;
         this.calendar = calendar;
     }
@@ -121,6 +121,7 @@ this.differences = differences;
         return new IssuedRow(
                 it,
                 people.find(it.person()).map(PersonView::displayName).orElse(""),
-                !it.annulled() && permissions.of(it.initiatives()).isGranted(), differences.hasChanged(it));
+                !it.annulled() && permissions.of(it.initiatives()).isGranted(),
+                differences.hasChanged(it));
     }
 }

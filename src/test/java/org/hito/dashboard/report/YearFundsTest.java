@@ -1,30 +1,30 @@
 package org.hito.dashboard.report;
 
-import org.dhatim.fastexcel.reader.Sheet;
-import org.dhatim.fastexcel.reader.Row;
-import org.dhatim.fastexcel.reader.ReadableWorkbook;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.hito.journey.DownloadedText;
-import java.io.ByteArrayInputStream;
-import java.util.regex.Pattern;
-import java.util.ArrayList;
-import java.time.LocalDate;
-import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.get;
-import org.hito.creation.phase.CreationFixture;
-import org.hito.council.round.matter.PutToVote;
-import org.hito.council.item.Question;
-import org.hito.council.item.MatterType;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.get;
 
+import java.io.ByteArrayInputStream;
+import java.time.LocalDate;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.regex.Pattern;
+import org.dhatim.fastexcel.reader.ReadableWorkbook;
+import org.dhatim.fastexcel.reader.Row;
+import org.dhatim.fastexcel.reader.Sheet;
+import org.hito.council.item.MatterType;
+import org.hito.council.item.Question;
+import org.hito.council.round.matter.PutToVote;
+import org.hito.creation.phase.CreationFixture;
 import org.hito.finance.MoneyFixture;
+import org.hito.journey.DownloadedText;
 import org.hito.testing.HitoTest;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.context.ApplicationContext;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -92,7 +92,8 @@ class YearFundsTest {
 
         assertThat(List.of(
                         status.at("/money/0/gap"),
-                        money.get(money.path() + "/status?year=" + money.today.getYear()).at("/money/0/gap"),
+                        money.get(money.path() + "/status?year=" + money.today.getYear())
+                                .at("/money/0/gap"),
                         money.get(money.path() + "/funding").at("/coverage/stillToFinance"),
                         money.get("/api/portfolio").at("/items/0/health/money/0/gap"),
                         row.path("gap")))
@@ -102,9 +103,13 @@ class YearFundsTest {
                 .extracting(JsonNode::intValue)
                 .containsOnly(1300 - inBank);
         for (String page : List.of(overview, overview + "/funding", "/reports")) {
-            assertThat(found(money.page(page), "data-money=\"gap\">([^<]+)")).as(page).containsOnly(gap);
+            assertThat(found(money.page(page), "data-money=\"gap\">([^<]+)"))
+                    .as(page)
+                    .containsOnly(gap);
         }
-        assertThat(money.page(overview + "/funding?year=all")).contains("Sin comprometer").doesNotContain("Por financiar");
+        assertThat(money.page(overview + "/funding?year=all"))
+                .contains("Sin comprometer")
+                .doesNotContain("Por financiar");
         List<Integer> unlessZero = gap == 0 ? List.of() : List.of(gap);
         assertThat(found(status.toString(), "Falta financiar (\\d+)")).isEqualTo(unlessZero);
         assertThat(found(brief(), "Por financiar en el año en curso: (\\d+)")).isEqualTo(unlessZero);
@@ -114,13 +119,21 @@ class YearFundsTest {
     }
 
     private static List<Integer> found(String text, String pattern) {
-        return Pattern.compile(pattern).matcher(text).results().map(it -> Integer.valueOf(it.group(1))).toList();
+        return Pattern.compile(pattern)
+                .matcher(text)
+                .results()
+                .map(it -> Integer.valueOf(it.group(1)))
+                .toList();
     }
 
     private byte[] report(String format) throws Exception {
-        return money.api.mvc()
-                .perform(get("/api/portfolio/report?format=" + format).with(money.api.as().person(money.stage.director())))
-                .andReturn().getResponse().getContentAsByteArray();
+        return money.api
+                .mvc()
+                .perform(get("/api/portfolio/report?format=" + format)
+                        .with(money.api.as().person(money.stage.director())))
+                .andReturn()
+                .getResponse()
+                .getContentAsByteArray();
     }
 
     /** The first figure under each heading of the gap. */
@@ -129,9 +142,14 @@ class YearFundsTest {
         try (ReadableWorkbook workbook = new ReadableWorkbook(new ByteArrayInputStream(report("xlsx")))) {
             for (Sheet sheet : workbook.getSheets().toList()) {
                 List<Row> rows = sheet.read();
-                rows.stream().limit(1).flatMap(Row::stream)
+                rows.stream()
+                        .limit(1)
+                        .flatMap(Row::stream)
                         .filter(it -> it != null && it.getText().equals("Por financiar"))
-                        .forEach(it -> gaps.add(rows.get(1).getCell(it.getColumnIndex()).asNumber().intValue()));
+                        .forEach(it -> gaps.add(rows.get(1)
+                                .getCell(it.getColumnIndex())
+                                .asNumber()
+                                .intValue()));
             }
         }
         return gaps;
@@ -140,10 +158,23 @@ class YearFundsTest {
     /** The page of a vote on a motion, which has the council's brief. */
     private String brief() {
         CreationFixture fixture = money.bean(CreationFixture.class);
-        Question motion = new Question(fixture.initiative(money.stage).body(), MatterType.MOTION, money.stage.initiative(), null, 1,
-                "Feria", "Ir a la feria.", List.of(), List.of(), money.stage.director());
-        fixture.as(money.stage.director(), () -> fixture.inTransaction(() -> money.bean(PutToVote.class).execute(motion)));
-        return money.api.page(fixture.chair(money.stage), "/rounds/" + fixture.openRound(money.stage).id());
+        Question motion = new Question(
+                fixture.initiative(money.stage).body(),
+                MatterType.MOTION,
+                money.stage.initiative(),
+                null,
+                1,
+                "Feria",
+                "Ir a la feria.",
+                List.of(),
+                List.of(),
+                money.stage.director());
+        fixture.as(
+                money.stage.director(),
+                () -> fixture.inTransaction(() -> money.bean(PutToVote.class).execute(motion)));
+        return money.api.page(
+                fixture.chair(money.stage),
+                "/rounds/" + fixture.openRound(money.stage).id());
     }
 
     @Test

@@ -1,7 +1,5 @@
 package org.hito.finance.totals;
 
-import org.springframework.context.ApplicationContext;
-import org.hito.finance.MoneyFixture;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.get;
 import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.multipart;
@@ -11,6 +9,7 @@ import java.util.List;
 import java.util.UUID;
 import org.hito.creation.phase.CreationFixture;
 import org.hito.creation.phase.CreationFixture.Stage;
+import org.hito.finance.MoneyFixture;
 import org.hito.finance.contribution.Contribution;
 import org.hito.finance.contribution.Contributions;
 import org.hito.testing.Answer;
@@ -22,6 +21,7 @@ import org.hito.testing.TestClock;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.context.ApplicationContext;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.mock.web.MockMultipartFile;
 import org.springframework.test.web.servlet.MockMvc;

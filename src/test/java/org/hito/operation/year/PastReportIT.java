@@ -138,6 +138,19 @@ class PastReportIT extends YearTestBase {
                 .doesNotContain(row);
     }
 
+    @Test
+    void aReportOnATimeBeforeHitoKnewTheInitiativeSaysThatItHasNoProjectsOrFirms() throws IOException {
+        MoneyFixture money = new MoneyFixture(context, stage);
+        money.firm("Taller");
+        LocalDate earlier = LocalDate.of(year - 2, 6, 1);
+        money.receive(money.pledge(900), 900, "day", earlier);
+        String none = "Sin datos de ese periodo";
+
+        assertThat(workbook(year - 2).lines().filter(it -> it.contains(none))).hasSize(2);
+        assertThat(pdf(year - 2)).contains(none);
+        assertThat(workbook(year)).doesNotContain(none);
+    }
+
     /** Its only target is for the end of this year. */
     private String indicator(LocalDate baselineDay) {
         ObjectNode data =

@@ -117,7 +117,9 @@ class IssuedStatementTest {
         assertThat(money.page(path)).contains("Cambios en periodos emitidos", mark);
 
         JsonNode next = issue(Map.of("from", past.plusDays(6)));
-        assertThat(money.page(path).split(mark)).as("the two earlier statements stay marked").hasSize(3);
+        assertThat(money.page(path).split(mark))
+                .as("the two earlier statements stay marked")
+                .hasSize(3);
         assertThat(JSON.readTree(file(next, "json")).path("differences")).hasSize(5);
         PdfUa.assertConforms(file(next, "pdf"));
         assertThat(DownloadedText.of(file(next, "pdf"))).contains("Olvidado");

@@ -45,7 +45,11 @@ public class ActionSpending {
         List<ExpenseActions.YearPart> parts = expenses.parts(year.initiative(), year.number(), until);
         long withheld = actions.filter(it -> it.spent() == null).count();
         // Several withheld expenses hide each other, unless totals by year or kind of funds could tell them apart.
-        boolean together = withheld > 1 && parts.stream().filter(it -> Boolean.TRUE.equals(it.ownAction())).count() == 1;
+        boolean together = withheld > 1
+                && parts.stream()
+                                .filter(it -> Boolean.TRUE.equals(it.ownAction()))
+                                .count()
+                        == 1;
         boolean revealing = parts.stream().anyMatch(it -> it.entries() == 1) || (withheld > 0 && !together);
         return readsExpenses || !revealing ? OtherSpending.of(parts) : null;
     }

@@ -1,6 +1,5 @@
 package org.hito.operation.year.document;
 
-import org.hito.organisation.register.NormalisedNumbers;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.swagger.v3.oas.annotations.media.Schema;
 import java.math.BigDecimal;
@@ -18,6 +17,7 @@ import org.hito.operation.year.budget.BudgetRow;
 import org.hito.operation.year.budget.OtherSpending;
 import org.hito.operation.year.budget.PlanChange;
 import org.hito.operation.year.budget.YearBudget;
+import org.hito.organisation.register.NormalisedNumbers;
 import org.hito.results.design.EvaluationDesignPart;
 import org.hito.workflow.task.answer.DoneStep;
 import org.jspecify.annotations.Nullable;

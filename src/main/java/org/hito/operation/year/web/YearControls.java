@@ -1,11 +1,8 @@
 package org.hito.operation.year.web;
 
-import org.hito.platform.PageLimit;
-import org.hito.operation.year.document.YearDocument;
-import org.hito.workflow.task.MyTasks;
-import org.hito.council.round.RoundList;
 import java.util.List;
 import org.hito.command.Commands;
+import org.hito.council.round.RoundList;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.Initiatives;
 import org.hito.initiative.TeamAccess;
@@ -16,10 +13,13 @@ import org.hito.operation.year.YearStatus;
 import org.hito.operation.year.action.PlannedAction;
 import org.hito.operation.year.amendment.AddAction;
 import org.hito.operation.year.amendment.DropAction;
+import org.hito.operation.year.document.YearDocument;
 import org.hito.operation.year.planning.DiscardPlanning;
 import org.hito.operation.year.planning.PlanNextYear;
 import org.hito.operation.year.submission.AmendPlan;
+import org.hito.platform.PageLimit;
 import org.hito.results.design.DesignEvaluation;
+import org.hito.workflow.task.MyTasks;
 import org.springframework.stereotype.Component;
 import org.springframework.ui.Model;
 
@@ -32,22 +32,24 @@ class YearControls {
     private final Initiatives initiatives;
     private final Commands commands;
     private final TeamAccess team;
-private final MyTasks tasks;
-private final RoundList rounds;
+    private final MyTasks tasks;
+    private final RoundList rounds;
 
     YearControls(
             OperatingYearRepository years,
             YearActions actions,
             Initiatives initiatives,
             Commands commands,
-            TeamAccess team, MyTasks tasks, RoundList rounds) {
+            TeamAccess team,
+            MyTasks tasks,
+            RoundList rounds) {
         this.years = years;
         this.actions = actions;
         this.initiatives = initiatives;
         this.commands = commands;
         this.team = team;
-this.tasks = tasks;
-this.rounds = rounds;
+        this.tasks = tasks;
+        this.rounds = rounds;
     }
 
     /** Where a year in planning goes on: the user's own tasks, and the open vote if the user may see it. */
@@ -55,10 +57,17 @@ this.rounds = rounds;
         if (year.status() != YearStatus.PLANNING) {
             return;
         }
-        model.addAttribute("planningTasks", tasks.page(year.initiative(), MyTasks.Scope.BOTH, null, PageLimit.MAX).items().stream()
-                .filter(it -> String.valueOf(year.number()).equals(it.subject())).toList());
-        model.addAttribute("planningVotes", rounds.openIn(List.of(year.initiative())).stream()
-                .filter(round -> documents.stream().anyMatch(it -> round.item().equals(it.item()))).toList());
+        model.addAttribute(
+                "planningTasks",
+                tasks.page(year.initiative(), MyTasks.Scope.BOTH, null, PageLimit.MAX).items().stream()
+                        .filter(it -> String.valueOf(year.number()).equals(it.subject()))
+                        .toList());
+        model.addAttribute(
+                "planningVotes",
+                rounds.openIn(List.of(year.initiative())).stream()
+                        .filter(round ->
+                                documents.stream().anyMatch(it -> round.item().equals(it.item())))
+                        .toList());
     }
 
     void addTo(Model model, OperatingYear year) {

@@ -102,7 +102,7 @@ class YearPages {
         model.addAttribute("dateMoves", dateMoves.in(initiative));
         List<YearDocument> documents = years.documents(operatingYear);
         model.addAttribute("papers", documents);
-controls.addPlanningTo(model, operatingYear, documents);
+        controls.addPlanningTo(model, operatingYear, documents);
         model.addAttribute("conditions", conditions(initiative, documents));
 
         ListExport.offer(model, "actions", view.actions())
