@@ -119,13 +119,15 @@ final class PhaseReadiness {
         figures.put(CheckSubject.STRATEGY, List.of(Figures.of("actions", actions)));
     }
 
+    /** The input is in pesos, and nothing is converted. It is 1 if all pledges are in other currencies, because there are resources. */
     private void countResources(List<Pledge> pledges) {
-        inputs.put(
-                "cashAndKind",
-                pledges.stream()
-                        .map(Pledge::amount)
-                        .reduce(BigDecimal.ZERO, BigDecimal::add)
-                        .doubleValue());
+        BigDecimal pesos = pledges.stream()
+                .filter(it -> it.currency().equals("COP"))
+                .map(Pledge::amount)
+                .reduce(BigDecimal.ZERO, BigDecimal::add);
+        boolean onlyForeign =
+                pesos.signum() == 0 && pledges.stream().anyMatch(it -> it.amount().signum() > 0);
+        inputs.put("cashAndKind", onlyForeign ? 1.0 : pesos.doubleValue());
         List<RuleMessage> amounts =
                 new ArrayList<>(byCurrency("cash", pledges.stream().filter(Pledge::cash)));
         amounts.addAll(byCurrency("in-kind", pledges.stream().filter(it -> !it.cash())));

@@ -85,8 +85,9 @@ public record GateFacts(
         }
     }
 
+    /** Hito converts nothing, so it cannot tell this of a project with pledges in other currencies. */
     boolean underHalfPledged() {
-        return pledged.multiply(TWO).compareTo(budget) < 0;
+        return pledgedInOtherCurrencies.isEmpty() && pledged.multiply(TWO).compareTo(budget) < 0;
     }
 
     boolean hasDroppedOrOverdueDeliverable() {

@@ -1,5 +1,6 @@
 package org.hito.project.document;
 
+import java.math.RoundingMode;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
@@ -39,6 +40,10 @@ public class GateFactTexts {
         List<Fact> lines = new ArrayList<>();
         lines.add(money("budget", facts.budget()));
         lines.add(fact("pledged", pledged(facts)));
+        if (!facts.pledgedInOtherCurrencies().isEmpty() && facts.budget().signum() > 0) {
+            BigDecimal percent = facts.pledged().movePointRight(2).divide(facts.budget(), 0, RoundingMode.DOWN);
+            lines.add(fact("pesos", texts.text("gate.fact.pesos.value", amounts.number(percent))));
+        }
         lines.add(money("received", facts.received()));
         lines.add(money("released", facts.releasedBefore()));
         lines.add(money("spent", facts.spent()));

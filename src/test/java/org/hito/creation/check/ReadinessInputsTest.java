@@ -50,6 +50,17 @@ class ReadinessInputsTest {
     }
 
     @Test
+    void otherCurrenciesAreResourcesButAreNotAddedToThePesos() {
+        Pledge dollars = new Pledge(BigDecimal.valueOf(500), "USD", true);
+        Pledge pesos = new Pledge(BigDecimal.valueOf(100), "COP", true);
+
+        assertThat(new PhaseReadiness(List.of(), List.of(dollars, pesos), Map.of(), _ -> false).inputs())
+                .containsEntry("cashAndKind", 100.0);
+        assertThat(new PhaseReadiness(List.of(), List.of(dollars), Map.of(), _ -> false).inputs())
+                .containsEntry("cashAndKind", 1.0);
+    }
+
+    @Test
     void pledgesInstitutionsActionsAndRulesAreCounted() {
         assertThat(readiness.inputs())
                 .containsEntry("ableInstitutions", 1)

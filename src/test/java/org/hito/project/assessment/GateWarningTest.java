@@ -42,6 +42,14 @@ class GateWarningTest {
     }
 
     @Test
+    void fundingInAnotherCurrencyGivesNoWarning() {
+        BigDecimal none = BigDecimal.ZERO;
+        var facts = new GateFacts(BigDecimal.TEN, none, none, none, none, none, List.of("9 USD"), DELIVERED, List.of());
+
+        assertThat(GateWarning.of(rated("HIGH", "fundingSecured"), facts)).isEmpty();
+    }
+
+    @Test
     void budgetControlNeedsAllSpendingFunded() {
         assertThat(GateWarning.of(rated("HIGH", "budgetControl"), facts(0, 1, DELIVERED, List.of())))
                 .containsExactly(GateWarning.BUDGET_CONTROL);
