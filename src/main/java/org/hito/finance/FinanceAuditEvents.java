@@ -18,6 +18,8 @@ public final class FinanceAuditEvents {
     public static final String CONTRIBUTION_WRITE_OFF_ANNULLED = "actor.contribution-write-off-annulled";
     public static final String CONTRIBUTION_WRITTEN_OFF = "actor.contribution-written-off";
     public static final String EXPENSE_ASSIGNED = "actor.expense-assigned";
+    public static final String EXPENSE_BEFORE_RELEASE = "actor.expense-before-release";
+    public static final String EXPENSE_VALUED = "actor.expense-valued";
     public static final String FINANCIAL_YEAR_CLOSED = "actor.financial-year-closed";
     public static final String FINANCIAL_YEAR_REOPENED = "actor.financial-year-reopened";
     public static final String LATE_ENTRY_RECORDED = "actor.late-entry-recorded";

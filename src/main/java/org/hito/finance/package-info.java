@@ -48,6 +48,7 @@
             "finance_movement",
             "finance_payment",
             "finance_project_expense",
+            "finance_project_spent",
             "finance_statement_file",
             "service_charge_change"
         })

@@ -337,6 +337,26 @@ public final class FormSchema {
         return new FormSchema(module, copy);
     }
 
+    /** Returns a copy that asks for a positive amount. If the form lacks the field, it comes last. */
+    public FormSchema withAmount(String key, String label, String currency, boolean required) {
+        ObjectNode copy = json();
+        if (field(key).isEmpty()) {
+            ObjectNode added = copy.withArrayProperty("components").addObject();
+            added.put("type", "number")
+                    .put("id", "Field_" + key)
+                    .put("key", key)
+                    .put("label", label)
+                    .put("decimalDigits", 2);
+            added.putObject("properties").put(FormField.CURRENCY, currency);
+        }
+        component(copy, key)
+                .withObjectProperty("validate")
+                .put("required", required)
+                .put("min", 1)
+                .put("max", 1_000_000_000_000L);
+        return new FormSchema(module, copy);
+    }
+
     /** Returns a copy with an optional checklist after all other fields. */
     public FormSchema withChecklist(String key, String label, List<FormOption> options) {
         ObjectNode copy = json();

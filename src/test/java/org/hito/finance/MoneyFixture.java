@@ -60,6 +60,7 @@ public final class MoneyFixture {
             "payment",
             "closed-year",
             "expense-assignment",
+            "peso-value",
             "late-entry");
 
     public final Api api;

@@ -152,6 +152,9 @@ class RandomLedgersTest {
             return money.spendShared(projects.get(entry.project()), amount, "spentOn", day, "budgetLine", "Ferias");
         }
         String pledge = ids.get(entry.pledge());
+        if (!entry.receipt() && entry.project() >= 0 && !entry.currency().equals("COP")) {
+            return money.spend(pledge, amount, "day", day, "pesoValue", Math.max(1, entry.amount()));
+        }
         return entry.receipt() ? money.receive(pledge, amount, "day", day) : money.spend(pledge, amount, "day", day);
     }
 
@@ -183,8 +186,8 @@ class RandomLedgersTest {
                             !it.receipt() && it.project() >= 0 && it.currency().equals(currency)));
         });
         assertThat(sum(table("projects"), "spent"))
-                .isEqualTo(oracle.sum(it ->
-                        !it.receipt() && it.project() >= 0 && it.currency().equals("COP")));
+                .as("each dollar was valued at one peso")
+                .isEqualTo(oracle.sum(it -> !it.receipt() && it.project() >= 0));
     }
 
     /** The director reads only this initiative, so the report's totals are its own. */

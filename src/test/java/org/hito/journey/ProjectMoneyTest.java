@@ -252,17 +252,16 @@ class ProjectMoneyTest extends ProjectJourney {
         receive(hours, 500).must(200);
         assertThat(receive(hours, 301).body().path("left").asInt()).isEqualTo(300);
         receive(dollars, 50).must(200);
-        for (String of : List.of(hours, dollars)) {
-            assertThat(spend(of, 501, "Universidad").body().path("type").asString())
-                    .isEqualTo("urn:hito:problem:beyond-received");
-        }
+        assertThat(spend(hours, 501, "Universidad").body().path("type").asString())
+                .isEqualTo("urn:hito:problem:beyond-received");
         spend(hours, 500, "Universidad").must(200);
-        spend(dollars, 50, "Universidad").must(200);
-        assertThat(spend(dollars, 1, "Universidad").body().path("currency").asString())
-                .isEqualTo("USD");
+        String path = "/api/contributions/" + dollars + "/spendings";
+        Map<String, Object> valued = Map.of("day", today(), "amount", 50, "pesoValue", 200, "concept", "Ensayos");
+        post(path, valued).must(200);
+        assertThat(post(path, valued).body().path("currency").asString()).isEqualTo("USD");
         assertThat(project(id).path("budget").path("spent").asInt())
-                .as("no dollars and no hours among the pesos")
-                .isZero();
+                .as("the value of the dollars, and no hours")
+                .isEqualTo(200);
     }
 
     @Test

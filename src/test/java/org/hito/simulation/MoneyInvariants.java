@@ -108,12 +108,20 @@ final class MoneyInvariants {
                         text(it, "/currency"),
                         totals(text(it, "/currency")),
                         List.of("received", "spent")));
-        projects.forEach(project -> assertThat(project.at("/budget/spent").asLong())
+        projects.forEach(this::assertSpending);
+    }
+
+    /** The ledger does not list the values in pesos of expenses in other currencies. They can only add to the spending. */
+    private void assertSpending(JsonNode project) {
+        Predicate<JsonNode> expenses =
+                is("/project", text(project, "/id")).and(is("/kind", "SPENT")).and(is("/cash", "true"));
+        long pesos = sum(expenses.and(is("/currency", "COP")));
+        long released = project.at("/budget/released").asLong();
+        assertThat(project.at("/budget/spent").asLong())
                 .as("spent by %s", text(project, "/name"))
-                .isEqualTo(sum(is("/project", text(project, "/id"))
-                        .and(is("/kind", "SPENT"))
-                        .and(is("/currency", "COP"))
-                        .and(is("/cash", "true")))));
+                .isBetween(pesos, sum(expenses) == pesos ? pesos : Long.MAX_VALUE)
+                .as("spent by %s, against what was released", text(project, "/name"))
+                .isLessThanOrEqualTo(released);
     }
 
     /** The management report has the figures of the status. */

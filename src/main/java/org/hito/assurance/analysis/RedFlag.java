@@ -102,6 +102,12 @@ public enum RedFlag {
             WHERE e.event IN ('council.vote-objected-late', 'council.round-closed') AND d -> 'dependence' IS NOT NULL
             """),
 
+    /** An expense precedes the release that covers it, or the value of an earlier one took its project above all releases. */
+    BEYOND_RELEASE("""
+            CROSS JOIN (SELECT NULL::bigint AS seq, NULL::text AS day) other
+            WHERE e.event IN ('actor.expense-before-release', 'actor.expense-valued') AND d ->> 'aboveRelease' IS DISTINCT FROM 'false'
+            """),
+
     /** A project passed a gate despite a warning. Councils of earlier releases were shown none, and are not flagged. */
     GATE_WARNING("""
             CROSS JOIN (SELECT NULL::bigint AS seq, NULL::text AS day) other

@@ -63,6 +63,8 @@ class RedFlagScanner {
             "",
             RedFlag.LATE_OBJECTION,
             "",
+            RedFlag.BEYOND_RELEASE,
+            "",
             RedFlag.GATE_WARNING,
             "",
             RedFlag.NO_RECEIPT,

@@ -125,8 +125,8 @@ final class PhaseReadiness {
                 .filter(it -> it.currency().equals("COP"))
                 .map(Pledge::amount)
                 .reduce(BigDecimal.ZERO, BigDecimal::add);
-        boolean onlyForeign =
-                pesos.signum() == 0 && pledges.stream().anyMatch(it -> it.amount().signum() > 0);
+        boolean onlyForeign = pesos.signum() == 0
+                && pledges.stream().anyMatch(it -> it.amount().signum() > 0);
         inputs.put("cashAndKind", onlyForeign ? 1.0 : pesos.doubleValue());
         List<RuleMessage> amounts =
                 new ArrayList<>(byCurrency("cash", pledges.stream().filter(Pledge::cash)));

@@ -86,6 +86,12 @@ class ProjectPage {
                 access.seesExpenses(project) ? spendings.page(project.id(), after, SPENDINGS) : PageOf.empty();
         model.addAttribute("seesGroup", access.seesExpenses(project));
         model.addAttribute("spendings", spent);
+        var foreign = read.foreignExpenses(project);
+        model.addAttribute("foreignExpenses", foreign);
+        model.addAttribute(
+                "mayValue",
+                !foreign.isEmpty()
+                        && team.memberPermission(project.initiative()).isGranted());
         model.addAttribute("readsLedger", team.readsConfidential(project.initiative()));
         model.addAttribute("receipts", receipts(project, spent.items()));
         model.addAttribute("late", access.seesWork(project) ? read.addedLater(project) : null);

@@ -34,6 +34,9 @@ public enum AccountingField {
     /** The action of the annual plan that an expense pays for. Rows are not compared by it, so no response has it or the fields below. */
     @Hidden
     ACTION,
+    /** Of a project's expense in another currency. */
+    @Hidden
+    PESO_VALUE,
     @Hidden
     VOUCHER,
     /** The running balance. */
@@ -50,7 +53,8 @@ public enum AccountingField {
     ImportField field() {
         return switch (this) {
             case DAY -> ImportField.of(this, ImportField.Type.DATE).asRequired();
-            case AMOUNT, INCOME, EXPENSE, DEBIT, CREDIT, BALANCE -> ImportField.of(this, ImportField.Type.NUMBER);
+            case AMOUNT, INCOME, EXPENSE, DEBIT, CREDIT, BALANCE, PESO_VALUE ->
+                ImportField.of(this, ImportField.Type.NUMBER);
             case CONTRIBUTOR -> ImportField.of(this, ImportField.Type.TEXT).asRepeatable();
             default -> ImportField.of(this, ImportField.Type.TEXT);
         };

@@ -129,6 +129,7 @@ final class AccountingFileReader {
                 sources.funder(line, kind, source),
                 source.contribution() == null ? category(line) : null,
                 ofExpense.apply(AccountingField.ACTION),
+                expense ? cells.number(line, AccountingField.PESO_VALUE) : null,
                 new EntryOrigins.Origin(layout, StringUtils.truncate(cells.voucher(line), MAX_VOUCHER), row.hash()),
                 decision,
                 sheet.doubt(row)

@@ -1,5 +1,6 @@
 package org.hito.finance.accounting;
 
+import java.math.BigDecimal;
 import org.hito.finance.ledger.EntryOrigins;
 import org.hito.spreadsheet.mapping.Question;
 import org.jspecify.annotations.Nullable;
@@ -17,6 +18,7 @@ record AccountingRow(
         Funder funder,
         @Nullable ExpenseCategory category,
         String action,
+        @Nullable BigDecimal pesoValue,
         EntryOrigins.Origin origin,
         RowDecision decision,
         @Nullable Question doubt) {

@@ -1,5 +1,6 @@
 package org.hito.finance.accounting;
 
+import java.math.BigDecimal;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -14,6 +15,7 @@ import org.hito.finance.contribution.RecordReceipt;
 import org.hito.finance.contribution.SpendContribution;
 import org.hito.finance.ledger.ExpenseActions;
 import org.hito.finance.ledger.Movement;
+import org.hito.finance.ledger.PesoValues;
 import org.hito.platform.ConfirmationRequired;
 import org.hito.platform.InvalidData;
 import org.hito.platform.PlausibilityWarnings;
@@ -38,6 +40,7 @@ class AccountingRowRecorder {
             "day", AccountingField.DAY,
             "spentOn", AccountingField.DAY,
             "amount", AccountingField.AMOUNT,
+            "pesoValue", AccountingField.PESO_VALUE,
             "concept", AccountingField.CONCEPT,
             "payee", AccountingField.PAYEE,
             "invoiceNumber", AccountingField.INVOICE,
@@ -115,6 +118,10 @@ class AccountingRowRecorder {
             return projects.owner().recordExpense(Objects.requireNonNull(values.project()), data);
         }
         UUID contribution = Objects.requireNonNull(values.contribution());
+        BigDecimal pesos = row.pesoValue();
+        if (pesos != null && contributions.get(contribution).takesPesoValue()) {
+            data.put(PesoValues.FIELD, pesos.abs());
+        }
         // The commands return the contribution, and not its new entry.
         projects.lock(values.project());
         Set<UUID> before = contributions.lockMovements(contribution);
@@ -136,6 +143,7 @@ class AccountingRowRecorder {
         String key = switch (rejection.messageKey()) {
             case "problem.year-closed-grounds" -> "accounting.problem.year-closed";
             case "problem.funds-frozen.reason" -> "accounting.problem.project-ended";
+            case "problem.before-release.reason" -> "accounting.problem.before-release";
             default -> rejection.messageKey();
         };
         return texts.getMessage(key, rejection.args(), LocaleContextHolder.getLocale());

@@ -151,10 +151,10 @@ final class FileRows {
         return amounts;
     }
 
-    /** A running balance or a row counter depends on where the export begins, so only the other fields count. */
+    /** A running balance or a row counter depends on where the export begins, so only the other fields count. A value in pesos may be added later. */
     private String content(Sheet.Line line) {
         return Stream.of(AccountingField.values())
-                .filter(it -> it != AccountingField.BALANCE)
+                .filter(it -> it != AccountingField.BALANCE && it != AccountingField.PESO_VALUE)
                 .map(it -> cells.text(line, it) + "\n")
                 .collect(Collectors.joining());
     }

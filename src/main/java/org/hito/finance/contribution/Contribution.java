@@ -113,6 +113,11 @@ public record Contribution(
         return project != null && cash() && currency.equals(Spendings.CURRENCY);
     }
 
+    /** Whether it is a project's cash in another currency, whose expenses state their value in pesos. */
+    public boolean takesPesoValue() {
+        return project != null && cash() && !inProjectBudget();
+    }
+
     /** Whether it meets the rule that a project needs a contribution from a firm. */
     public boolean ofFirm() {
         return contributorKind == ActorKind.FIRM

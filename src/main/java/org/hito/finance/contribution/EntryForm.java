@@ -1,5 +1,6 @@
 package org.hito.finance.contribution;
 
+import java.math.BigDecimal;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -8,6 +9,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hito.finance.ledger.ExpenseActions;
 import org.hito.finance.ledger.LedgerEntry;
+import org.hito.finance.ledger.PesoValues;
 import org.hito.finance.period.ClosedYearGuard;
 import org.hito.organisation.register.NormalisedNumbers;
 import org.hito.workflow.task.command.FormInput;
@@ -26,16 +28,20 @@ class EntryForm {
     private final ObjectProvider<TaskForms> forms;
     private final JsonMapper json;
     private final ExpenseActions actions;
+    private final PesoValues pesoValues;
 
-    EntryForm(ObjectProvider<TaskForms> forms, JsonMapper json, ExpenseActions actions) {
+    EntryForm(ObjectProvider<TaskForms> forms, JsonMapper json, ExpenseActions actions, PesoValues pesoValues) {
         this.forms = forms;
         this.json = json;
         this.actions = actions;
+        this.pesoValues = pesoValues;
     }
 
     TaskForms.PreparedForm of(LedgerEntry it) {
         boolean shared = it.contribution() == null;
+        BigDecimal pesos = it.takesPesoValue() ? pesoValues.of(it.id()).orElse(null) : null;
         ObjectNode data = json.createObjectNode()
+                .put(PesoValues.FIELD, pesos)
                 .put(dayKey(it), it.day().toString())
                 .put("amount", it.amount())
                 .put("concept", it.concept())
@@ -49,6 +55,9 @@ class EntryForm {
         String id = shared ? "record-spending" : MovementRecorder.form(it.kind());
         TaskForms.PreparedForm form =
                 forms.getObject().blank(id, new FormPrefill(data.removeNulls(), Map.of(), it.currency()), it.id());
+        form = it.takesPesoValue()
+                ? pesoValues.ask(form, pesos != null)
+                : form.withSchema(form.schema().without(PesoValues.FIELD));
         return actions.offer(
                 form.withSchema(form.schema().without(ClosedYearGuard.GROUNDS)), it.initiative(), it.action());
     }

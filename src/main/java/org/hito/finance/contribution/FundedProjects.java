@@ -20,6 +20,9 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public interface FundedProjects {
 
+    /** An expense as it counts against a project's releases. */
+    record Expense(UUID id, String concept, LocalDate day, BigDecimal pesos) {}
+
     /** Returns the names of all projects of the initiative, by id. */
     Map<UUID, String> of(UUID initiative);
 
@@ -58,8 +61,14 @@ public interface FundedProjects {
     /** Returns how much of the contribution may be spent now; empty if the gates set no limit. */
     Optional<BigDecimal> limit(Contribution of);
 
-    /** Refuses an expense above what the gates have released and is not yet spent. */
-    void requireReleased(UUID project, BigDecimal amount);
+    /** Refuses an expense above what the gates have released and is not yet spent. One that precedes its release needs the director and a reason. */
+    void requireReleased(UUID project, Expense expense, @Nullable String grounds);
+
+    /** The same check of the days for a correction, while the ledger still has the expense as it was {@code before}. */
+    void requireReleasedOnItsDay(UUID project, Expense before, Expense after, String grounds);
+
+    /** Whether money was released on several days, so that an expense can precede its release. */
+    boolean releasedInParts(UUID project);
 
     /** Called after a new receipt or expense was stored. It refuses one without a reason if the project has ended. */
     void recorded(UUID project, Movement movement, @Nullable String grounds);

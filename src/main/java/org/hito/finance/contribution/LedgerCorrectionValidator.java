@@ -51,7 +51,11 @@ class LedgerCorrectionValidator {
         if (contribution != null) {
             checkReceipts(entry, contribution, increase);
         }
-        if (!entry.receipt() && entry.inProjectBudget() && increase.signum() > 0) {
+    }
+
+    /** @param increase in pesos, of a project's cash expense */
+    void checkReleased(LedgerEntry entry, BigDecimal increase) {
+        if (increase.signum() > 0) {
             UUID project = Objects.requireNonNull(entry.project());
             BigDecimal excess = spendings
                     .total(project)
@@ -61,8 +65,8 @@ class LedgerCorrectionValidator {
                     "problem.expenses-above-released",
                     entry,
                     excess,
-                    () -> entries.of(List.of(), List.of(project)).stream()
-                            .filter(it -> !it.receipt() && it.inProjectBudget()));
+                    Spendings.CURRENCY,
+                    () -> entries.of(List.of(), List.of(project)).stream().filter(it -> !it.receipt() && it.cash()));
         }
     }
 
@@ -74,25 +78,32 @@ class LedgerCorrectionValidator {
                     "problem.expenses-above-receipts",
                     entry,
                     used.subtract(contribution.unspent()),
+                    entry.currency(),
                     () -> all.get().filter(it -> !entry.receipt() || !it.receipt()));
         } else if (entry.receipt() && !contribution.cash()) {
             refuse(
                     "problem.receipts-above-pledge",
                     entry,
                     increase.subtract(contribution.unreceived()),
+                    entry.currency(),
                     () -> all.get().filter(LedgerEntry::receipt));
         }
     }
 
     /** Names the other entries, or the entry itself if it is the only one. */
-    private void refuse(String problem, LedgerEntry entry, BigDecimal excess, Supplier<Stream<LedgerEntry>> related) {
+    private void refuse(
+            String problem,
+            LedgerEntry entry,
+            BigDecimal excess,
+            String currency,
+            Supplier<Stream<LedgerEntry>> related) {
         if (excess.signum() > 0) {
             List<LedgerEntry> others =
                     related.get().filter(it -> !it.id().equals(entry.id())).toList();
             throw new DependentRecords(
                     problem,
                     titles.dependents(others.isEmpty() ? Stream.of(entry) : others.stream()),
-                    amounts.of(excess, entry.currency()));
+                    amounts.of(excess, currency));
         }
     }
 }

@@ -12,6 +12,8 @@ import org.hito.audit.record.PageContent;
 import org.hito.audit.record.ReadRule;
 import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
+import org.hito.audit.record.RetentionClass;
+import org.hito.finance.FinanceAuditEvents;
 import org.hito.finance.ledger.Movement;
 import org.hito.finance.ledger.Spendings;
 import org.springframework.stereotype.Component;
@@ -46,6 +48,8 @@ class LedgerRecords implements RecordDeclaration {
     public List<RecordType<?>> recordTypes() {
         return List.of(RecordType.withoutTable("ledger")
                 .readableBy(ReadRule.TEAM)
+                .events(FinanceAuditEvents.EXPENSE_BEFORE_RELEASE)
+                .retainedAs(RetentionClass.MONEY)
                 .address("/movements/{id}")
                 .page("/movements")
                 .notSearchable("Its expenses are found with their contributions and projects")

@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
 record MovementForm(
         LocalDate day,
         BigDecimal amount,
+        @Nullable BigDecimal pesoValue,
         String concept,
         @Nullable String payee,
         @Nullable String contractNumber,
@@ -17,4 +18,9 @@ record MovementForm(
         @Nullable String budgetLine,
         @Nullable UUID action,
         @Nullable List<String> evidence,
-        @Nullable String grounds) {}
+        @Nullable String grounds) {
+
+    FundedProjects.Expense counted(UUID id) {
+        return new FundedProjects.Expense(id, concept, day, pesoValue == null ? amount : pesoValue);
+    }
+}

@@ -11,6 +11,7 @@ import java.util.UUID;
 import java.util.function.Consumer;
 import org.hito.finance.ledger.ExpenseActions;
 import org.hito.finance.ledger.Movement;
+import org.hito.finance.ledger.PesoValues;
 import org.hito.finance.ledger.Spending;
 import org.hito.finance.ledger.Spendings;
 import org.hito.finance.period.ClosedYearGuard;
@@ -22,6 +23,7 @@ import org.hito.workflow.task.command.FormInput;
 import org.hito.workflow.task.form.Answers;
 import org.hito.workflow.task.form.FormPrefill;
 import org.hito.workflow.task.form.TaskForms;
+import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
@@ -46,6 +48,7 @@ class MovementRecorder {
     private final Clock clock;
     private final ExpenseActions actions;
     private final LateEntries lateEntries;
+    private final PesoValues pesoValues;
 
     MovementRecorder(
             Contributions contributions,
@@ -60,7 +63,8 @@ class MovementRecorder {
             CommunityCalendar calendar,
             Clock clock,
             ExpenseActions actions,
-            LateEntries lateEntries) {
+            LateEntries lateEntries,
+            PesoValues pesoValues) {
         this.contributions = contributions;
         this.table = table;
         this.spendings = spendings;
@@ -74,6 +78,7 @@ class MovementRecorder {
         this.clock = clock;
         this.actions = actions;
         this.lateEntries = lateEntries;
+        this.pesoValues = pesoValues;
     }
 
     /** Proposes today and this amount. */
@@ -88,9 +93,16 @@ class MovementRecorder {
     }
 
     TaskForms.PreparedForm adjust(TaskForms.PreparedForm form, Contribution contribution) {
-        boolean late = contribution.project() != null && contribution.ended();
+        UUID project = contribution.project();
+        boolean expense = form.schema().id().equals(form(Movement.Kind.SPENT));
+        boolean late = project != null
+                && (contribution.ended()
+                        || (expense && contribution.cash() && projects.owner().releasedInParts(project)));
+        TaskForms.PreparedForm valued = expense && contribution.takesPesoValue()
+                ? pesoValues.ask(form, true)
+                : form.withSchema(form.schema().without(PesoValues.FIELD));
         return actions.offer(
-                late ? lateEntries.askForReason(form) : closedYearGuard.adjust(form, contribution.initiative()),
+                late ? lateEntries.askForReason(valued) : closedYearGuard.adjust(valued, contribution.initiative()),
                 contribution.initiative(),
                 null);
     }
@@ -103,11 +115,15 @@ class MovementRecorder {
                             input.validate(MovementForm.class, answers -> check(kind, contribution, answers));
                     Movement movement = movement(kind, contribution.id(), form);
                     limit.accept(movement);
+                    UUID project = contribution.project();
+                    if (project != null && kind == Movement.Kind.SPENT && contribution.cash()) {
+                        projects.owner().requireReleased(project, form.counted(movement.id()), form.grounds());
+                    }
                     closedYearGuard.announce(contribution.initiative(), form.grounds(), movement.day());
                     warnings.check(contribution, movement);
-                    add(contribution, movement, input.evidence());
-                    if (contribution.project() != null) {
-                        projects.owner().recorded(contribution.project(), movement, form.grounds());
+                    add(contribution, movement, form.pesoValue(), input.evidence());
+                    if (project != null) {
+                        projects.owner().recorded(project, movement, form.grounds());
                     }
                     return contributions.get(contribution.id());
                 },
@@ -116,12 +132,22 @@ class MovementRecorder {
     }
 
     /** An expense within a project's budget is also stored as an expense of the project, with the same id. */
-    void add(Contribution contribution, Movement it, Map<String, String> evidence) {
+    void add(Contribution contribution, Movement it, @Nullable BigDecimal pesoValue, Map<String, String> evidence) {
         table.add(it);
         if (it.kind() == Movement.Kind.SPENT && contribution.inProjectBudget()) {
             spendings.add(Spending.of(Objects.requireNonNull(contribution.project()), it, null, contribution.id()));
         }
         auditLog.record(auditLog.moved(contribution, it).evidence(evidence));
+        if (pesoValue != null) {
+            UUID project = Objects.requireNonNull(contribution.project());
+            pesoValues.add(
+                    contribution.initiative(),
+                    project,
+                    it.id(),
+                    it.concept(),
+                    pesoValue,
+                    projects.owner().released(project));
+        }
     }
 
     Movement movement(Movement.Kind kind, UUID contribution, MovementForm form) {

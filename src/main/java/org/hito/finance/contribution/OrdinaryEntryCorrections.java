@@ -9,10 +9,12 @@ import java.util.Set;
 import java.util.UUID;
 import org.hito.finance.ledger.LedgerEntry;
 import org.hito.finance.ledger.Movement;
+import org.hito.finance.ledger.PesoValues;
 import org.hito.finance.ledger.ProjectExpenses;
 import org.hito.finance.ledger.Spending;
 import org.hito.finance.period.ClosedYearGuard;
 import org.hito.form.FieldError;
+import org.hito.platform.PlausibilityWarnings;
 import org.hito.platform.StateConflict;
 import org.hito.workflow.task.command.FormInput;
 import org.hito.workflow.task.form.Answers;
@@ -28,6 +30,7 @@ class OrdinaryEntryCorrections {
             @Nullable LocalDate day,
             @Nullable LocalDate spentOn,
             BigDecimal amount,
+            @Nullable BigDecimal pesoValue,
             String concept,
             @Nullable String payee,
             @Nullable String purpose,
@@ -40,7 +43,17 @@ class OrdinaryEntryCorrections {
         MovementForm movement() {
             LocalDate date = Objects.requireNonNullElse(day, spentOn);
             return new MovementForm(
-                    date, amount, concept, payee, contractNumber, invoiceNumber, budgetLine, action, evidence, null);
+                    date,
+                    amount,
+                    pesoValue,
+                    concept,
+                    payee,
+                    contractNumber,
+                    invoiceNumber,
+                    budgetLine,
+                    action,
+                    evidence,
+                    null);
         }
     }
 
@@ -55,6 +68,8 @@ class OrdinaryEntryCorrections {
     private final MovementWarnings warnings;
     private final ProjectExpenses expenses;
     private final FundedProjectLookup projects;
+    private final PesoValues pesoValues;
+    private final PlausibilityWarnings plausibility;
 
     OrdinaryEntryCorrections(
             Contributions contributions,
@@ -64,7 +79,9 @@ class OrdinaryEntryCorrections {
             MovementRecorder movements,
             MovementWarnings warnings,
             ProjectExpenses expenses,
-            FundedProjectLookup projects) {
+            FundedProjectLookup projects,
+            PesoValues pesoValues,
+            PlausibilityWarnings plausibility) {
         this.contributions = contributions;
         this.validator = validator;
         this.closedYearGuard = closedYearGuard;
@@ -73,6 +90,8 @@ class OrdinaryEntryCorrections {
         this.warnings = warnings;
         this.expenses = expenses;
         this.projects = projects;
+        this.pesoValues = pesoValues;
+        this.plausibility = plausibility;
     }
 
     /** Returns the id of the new entry. The caller checks permissions and holds the locks. */
@@ -87,6 +106,9 @@ class OrdinaryEntryCorrections {
         UUID source = Objects.requireNonNullElse(entry.contribution(), entry.project());
         Movement next = movements.movement(entry.kind(), source, values.movement());
         closedYearGuard.announce(entry.initiative(), grounds, entry.day(), next.day());
+        if (!entry.receipt() && entry.cash() && entry.project() != null) {
+            checkRelease(entry, values, next.id(), input, grounds);
+        }
         annulmentWriter.write(entry, contribution, grounds, next.id());
         boolean doubtful = !Collections.disjoint(changed, DOUBTFUL);
         if (contribution == null) {
@@ -101,10 +123,38 @@ class OrdinaryEntryCorrections {
             if (doubtful) {
                 warnings.check(without, next);
             }
-            movements.add(without, next, input.evidence());
+            movements.add(without, next, values.pesoValue(), input.evidence());
         }
         projects.cashChanged(entry.project());
         return next.id();
+    }
+
+    /** An expense that has no value in pesos yet takes any, or none, unless its amount grows. */
+    private void checkRelease(LedgerEntry entry, Values values, UUID next, FormInput input, String grounds) {
+        FundedProjects.Expense after = values.movement().counted(next);
+        BigDecimal before = entry.amount();
+        if (entry.takesPesoValue()) {
+            int growth = values.amount().compareTo(entry.amount());
+            BigDecimal stored = pesoValues.of(entry.id()).orElse(null);
+            if (values.pesoValue() == null) {
+                input.reject(
+                        growth > 0 || stored != null
+                                ? List.of(FieldError.of(PesoValues.FIELD, "required"))
+                                : List.of());
+                return;
+            }
+            if (growth != 0 && stored != null && stored.compareTo(after.pesos()) == 0) {
+                plausibility.raise("PESO_VALUE_UNCHANGED");
+            }
+            before = Objects.requireNonNullElse(stored, growth > 0 ? BigDecimal.ZERO : after.pesos());
+        }
+        validator.checkReleased(entry, after.pesos().subtract(before));
+        projects.owner()
+                .requireReleasedOnItsDay(
+                        Objects.requireNonNull(entry.project()),
+                        new FundedProjects.Expense(entry.id(), entry.concept(), entry.day(), before),
+                        after,
+                        grounds);
     }
 
     /** A stored value stays valid, even if a rule would refuse it today: its payee may have joined the cluster since. */

@@ -1,7 +1,6 @@
 package org.hito.finance.contribution;
 
 import java.math.BigDecimal;
-import java.util.Objects;
 import org.hito.command.CommandRoute;
 import org.hito.finance.ledger.Movement;
 import org.hito.initiative.TeamAccess;
@@ -70,9 +69,6 @@ public class SpendContribution implements FormCommand<Contribution, Contribution
         return movements.record(Movement.Kind.SPENT, contribution, input, expense -> {
             if (expense.amount().compareTo(contribution.unspent()) > 0) {
                 throw ContributionExceeded.received(contribution);
-            }
-            if (contribution.inProjectBudget()) {
-                projects.owner().requireReleased(Objects.requireNonNull(contribution.project()), expense.amount());
             }
         });
     }

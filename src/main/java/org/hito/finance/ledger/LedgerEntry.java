@@ -82,6 +82,11 @@ public record LedgerEntry(
         return project != null && cash && currency.equals(Spendings.CURRENCY);
     }
 
+    /** Whether it is a project's cash expense in another currency, which has a value in pesos. */
+    public boolean takesPesoValue() {
+        return project != null && cash && !receipt() && !inProjectBudget();
+    }
+
     public String page() {
         return "/movements/" + id;
     }

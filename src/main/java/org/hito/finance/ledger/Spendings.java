@@ -17,7 +17,7 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Reads and stores the expenses of projects. */
+/** Reads and stores the expenses of projects in pesos. The totals include the {@link PesoValues} of the others. */
 @Component
 public class Spendings {
 
@@ -26,7 +26,7 @@ public class Spendings {
 
     /** An SQL expression for what the project with the id in this column has spent. */
     public static String totalQuery(String column) {
-        return "(SELECT coalesce(sum(amount), 0) FROM finance_project_expense s WHERE s.project = " + column + ")";
+        return "(SELECT coalesce(sum(amount), 0) FROM finance_project_spent s WHERE s.project = " + column + ")";
     }
 
     private static final Rows<Spending> ROW = Rows.of(Spending.class);
@@ -65,7 +65,7 @@ public class Spendings {
     }
 
     public BigDecimal total(UUID project) {
-        return jdbc.sql("SELECT coalesce(sum(amount), 0) FROM finance_project_expense WHERE project = ?")
+        return jdbc.sql("SELECT coalesce(sum(amount), 0) FROM finance_project_spent WHERE project = ?")
                 .param(project)
                 .query(BigDecimal.class)
                 .single();
@@ -75,7 +75,7 @@ public class Spendings {
     public Map<UUID, BigDecimal> totalsUntil(Collection<UUID> projects, LocalDate day) {
         Map<UUID, BigDecimal> totals = new HashMap<>();
         jdbc.sql(
-                        "SELECT project, sum(amount) FROM finance_project_expense WHERE project = ANY (?) AND spent_on <= ? GROUP BY project")
+                        "SELECT project, sum(amount) FROM finance_project_spent WHERE project = ANY (?) AND spent_on <= ? GROUP BY project")
                 .param(projects.toArray(UUID[]::new))
                 .param(day)
                 .query(row -> {

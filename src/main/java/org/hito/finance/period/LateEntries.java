@@ -92,13 +92,17 @@ public class LateEntries implements RecordDeclaration {
     public LateMoney of(UUID initiative, UUID project, Instant ended) {
         return jdbc.sql("""
 WITH RECURSIVE late (id) AS (
-  SELECT entry FROM finance_late_entry WHERE initiative = ? AND at >= ?
+  SELECT entry FROM finance_late_entry WHERE initiative = :initiative AND at >= :ended
   UNION SELECT a.replaced_by FROM late JOIN annulment a ON a.record = late.id AND a.type = 'movement')
 SELECT coalesce(sum(amount) FILTER (WHERE kind = 'RECEIVED' AND amount > 0), 0) AS received,
-  coalesce(sum(amount) FILTER (WHERE kind = 'SPENT'), 0) AS spent
-FROM finance_movement WHERE id = ANY (ARRAY(SELECT id FROM late)) AND project = ? AND cash AND currency = ?
+  coalesce(sum(amount) FILTER (WHERE kind = 'SPENT'), 0) + (SELECT coalesce(sum(peso_value), 0) FROM finance_foreign_expense f
+    WHERE f.project = :project AND (f.id IN (SELECT id FROM late) OR f.recorded_at < :ended AND f.valued_at > :ended)) AS spent
+FROM finance_movement WHERE id = ANY (ARRAY(SELECT id FROM late)) AND project = :project AND cash AND currency = :currency
 """)
-                .params(initiative, Timestamp.from(ended), project, Spendings.CURRENCY)
+                .param("initiative", initiative)
+                .param("ended", Timestamp.from(ended))
+                .param("project", project)
+                .param("currency", Spendings.CURRENCY)
                 .query(Rows.of(LateMoney.class))
                 .single();
     }

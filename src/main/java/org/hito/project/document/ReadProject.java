@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import org.hito.finance.contribution.Contributions;
+import org.hito.finance.ledger.PesoValues;
 import org.hito.finance.period.LateEntries;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
@@ -59,6 +60,7 @@ public class ReadProject {
     private final JsonMapper json;
     private final StepAnswers answers;
     private final EndedProjects ended;
+    private final PesoValues pesoValues;
 
     ReadProject(
             ProjectAccess access,
@@ -77,7 +79,8 @@ public class ReadProject {
             ProjectTexts projectTexts,
             JsonMapper json,
             StepAnswers answers,
-            EndedProjects ended) {
+            EndedProjects ended,
+            PesoValues pesoValues) {
         this.access = access;
         this.list = list;
         this.groups = groups;
@@ -95,6 +98,7 @@ public class ReadProject {
         this.json = json;
         this.answers = answers;
         this.ended = ended;
+        this.pesoValues = pesoValues;
     }
 
     public ProjectView of(UUID id) {
@@ -260,5 +264,10 @@ public class ReadProject {
     /** The receipts and expenses that were recorded after the project's end. The caller checks that the user sees its work. */
     public LateEntries.LateMoney addedLater(Project project) {
         return ended.addedLater(project);
+    }
+
+    /** Empty unless the user reads the project's expenses. */
+    public List<PesoValues.ForeignExpense> foreignExpenses(Project project) {
+        return access.seesExpenses(project) ? pesoValues.ofProject(project.id()) : List.of();
     }
 }

@@ -10,6 +10,7 @@ import org.hito.finance.contribution.Contribution;
 import org.hito.finance.contribution.ContributionBalances;
 import org.hito.finance.contribution.Contributions;
 import org.hito.finance.ledger.ProjectExpenses;
+import org.hito.platform.CommunityCalendar;
 import org.hito.platform.PageLimit;
 import org.hito.platform.PageOf;
 import org.hito.platform.web.Amounts;
@@ -17,8 +18,10 @@ import org.hito.project.register.ProjectFilter;
 import org.hito.project.register.ProjectList;
 import org.hito.project.register.ProjectStatus;
 import org.hito.project.register.ProjectSummary;
+import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
+import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
 /** Lists the contributions and projects of an initiative that have money left to spend. */
@@ -31,8 +34,14 @@ class ExpenseSources {
     /**
      * @param key one of the two prefixes, followed by the record's id
      * @param ended whether its project has ended
+     * @param project null unless the project's releases limit it
      */
-    record Source(String key, String label, String currency, boolean ended) {}
+    record Source(
+            String key,
+            String label,
+            String currency,
+            boolean ended,
+            @Nullable UUID project) {}
 
     private final Contributions contributions;
     private final ProjectList projects;
@@ -41,6 +50,8 @@ class ExpenseSources {
     private final ContributionBalances contributionBalances;
     private final ProjectExpenses expenses;
     private final EndedProjects ended;
+    private final JdbcClient jdbc;
+    private final CommunityCalendar calendar;
 
     ExpenseSources(
             Contributions contributions,
@@ -49,7 +60,9 @@ class ExpenseSources {
             MessageSource messages,
             ContributionBalances contributionBalances,
             ProjectExpenses expenses,
-            EndedProjects ended) {
+            EndedProjects ended,
+            JdbcClient jdbc,
+            CommunityCalendar calendar) {
         this.contributions = contributions;
         this.projects = projects;
         this.amounts = amounts;
@@ -57,6 +70,8 @@ class ExpenseSources {
         this.contributionBalances = contributionBalances;
         this.expenses = expenses;
         this.ended = ended;
+        this.jdbc = jdbc;
+        this.calendar = calendar;
     }
 
     /** Operating funds first, then each active project with the contributions that are reserved for it. The director also gets the ended projects that still hold cash. */
@@ -93,7 +108,8 @@ class ExpenseSources {
                 CONTRIBUTION + contribution.id(),
                 text(key, contribution.contributor(), balance, purpose),
                 contribution.currency(),
-                contribution.ended());
+                contribution.ended(),
+                contribution.cash() ? contribution.project() : null);
     }
 
     private Source source(ProjectSummary project) {
@@ -103,7 +119,28 @@ class ExpenseSources {
                 PROJECT + project.id(),
                 text("quick.expense.project", project.name(), balance, released),
                 ProjectFunding.CURRENCY,
-                project.status() != ProjectStatus.ACTIVE);
+                project.status() != ProjectStatus.ACTIVE,
+                project.id());
+    }
+
+    /** The keys of those whose expense may need a reason: the project has ended, or {@link ReleasedMoney#inParts}. */
+    List<String> withReason(List<Source> sources) {
+        UUID[] ids =
+                sources.stream().flatMap(it -> Stream.ofNullable(it.project())).toArray(UUID[]::new);
+        List<UUID> inParts = ids.length == 0
+                ? List.of()
+                : jdbc.sql("""
+                        SELECT project FROM project_part WHERE project = ANY (?)
+                        GROUP BY project HAVING count(DISTINCT CAST(released_at AT TIME ZONE ? AS date)) > 1
+                        """)
+                        .param(ids)
+                        .param(calendar.zone().getId())
+                        .query((row, _) -> row.getObject(1, UUID.class))
+                        .list();
+        return sources.stream()
+                .filter(it -> it.ended() || (it.project() != null && inParts.contains(it.project())))
+                .map(Source::key)
+                .toList();
     }
 
     private String text(String key, Object... arguments) {

@@ -50,6 +50,7 @@ class ProjectContributionRules implements FundedProjects {
     private final FormCommands commands;
     private final LeftoverCash leftoverCash;
     private final EndedProjects ended;
+    private final UnvaluedExpenses unvalued;
 
     ProjectContributionRules(
             Projects projects,
@@ -63,7 +64,8 @@ class ProjectContributionRules implements FundedProjects {
             ProjectAccess access,
             FormCommands commands,
             LeftoverCash leftoverCash,
-            EndedProjects ended) {
+            EndedProjects ended,
+            UnvaluedExpenses unvalued) {
         this.projects = projects;
         this.repository = repository;
         this.contributions = contributions;
@@ -76,6 +78,7 @@ class ProjectContributionRules implements FundedProjects {
         this.commands = commands;
         this.leftoverCash = leftoverCash;
         this.ended = ended;
+        this.unvalued = unvalued;
     }
 
     @Override
@@ -128,7 +131,7 @@ class ProjectContributionRules implements FundedProjects {
 
     @Override
     public Permission maySpend(Contribution of) {
-        return of.inProjectBudget()
+        return of.project() != null && of.cash()
                 ? money.permission(projects.get(Objects.requireNonNull(of.project())))
                 : Permission.granted();
     }
@@ -154,8 +157,18 @@ class ProjectContributionRules implements FundedProjects {
     }
 
     @Override
-    public void requireReleased(UUID project, BigDecimal amount) {
-        money.require(projects.locked(project), amount);
+    public void requireReleased(UUID project, Expense expense, @Nullable String grounds) {
+        money.require(projects.locked(project), expense, grounds);
+    }
+
+    @Override
+    public void requireReleasedOnItsDay(UUID project, Expense before, Expense after, String grounds) {
+        money.requireOnItsDay(projects.get(project), before, after, grounds);
+    }
+
+    @Override
+    public boolean releasedInParts(UUID project) {
+        return money.inParts(projects.get(project));
     }
 
     @Override
@@ -165,7 +178,9 @@ class ProjectContributionRules implements FundedProjects {
 
     @Override
     public void cashChanged(UUID project) {
-        leftoverCash.review(projects.get(project));
+        Project changed = projects.get(project);
+        leftoverCash.review(changed);
+        unvalued.review(changed);
     }
 
     @Override

@@ -6,10 +6,12 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.stream.Collectors;
 import org.hito.command.CommandRoute;
 import org.hito.finance.contribution.Contribution;
 import org.hito.finance.contribution.SpendContribution;
 import org.hito.finance.ledger.ExpenseActions;
+import org.hito.finance.ledger.PesoValues;
 import org.hito.finance.period.ClosedYearGuard;
 import org.hito.finance.period.LateEntries;
 import org.hito.form.FormInvalid;
@@ -82,6 +84,7 @@ class RecordInitiativeExpense implements FormCommand<Initiative, RecordInitiativ
     private final ClosedYearGuard closedYearGuard;
     private final ExpenseActions actions;
     private final LateEntries lateEntries;
+    private final PesoValues pesoValues;
 
     RecordInitiativeExpense(
             TeamAccess team,
@@ -91,7 +94,8 @@ class RecordInitiativeExpense implements FormCommand<Initiative, RecordInitiativ
             MessageSource messages,
             ClosedYearGuard closedYearGuard,
             ExpenseActions actions,
-            LateEntries lateEntries) {
+            LateEntries lateEntries,
+            PesoValues pesoValues) {
         this.team = team;
         this.sources = sources;
         this.commands = commands;
@@ -100,6 +104,7 @@ class RecordInitiativeExpense implements FormCommand<Initiative, RecordInitiativ
         this.closedYearGuard = closedYearGuard;
         this.actions = actions;
         this.lateEntries = lateEntries;
+        this.pesoValues = pesoValues;
     }
 
     @Override
@@ -123,9 +128,19 @@ class RecordInitiativeExpense implements FormCommand<Initiative, RecordInitiativ
             options.add(new FormOption(source.key(), source.label()));
             currencies.put(source.key(), source.currency());
         }
-        TaskForms.PreparedForm withReason = all.stream().anyMatch(ExpenseSources.Source::ended)
-                ? lateEntries.askForReason(form)
-                : closedYearGuard.adjust(form, initiative.id());
+        List<String> foreign = all.stream()
+                .filter(it -> it.project() != null && !it.currency().equals(ProjectFunding.CURRENCY))
+                .map(ExpenseSources.Source::key)
+                .toList();
+        TaskForms.PreparedForm valued = onlyFor(foreign, PesoValues.FIELD, pesoValues.ask(form, true));
+        TaskForms.PreparedForm withReason = closedYearGuard.adjust(valued, initiative.id());
+        List<String> late = sources.withReason(all);
+        if (!late.isEmpty()) {
+            boolean closedYears =
+                    withReason.schema().field(ClosedYearGuard.GROUNDS).isPresent();
+            withReason =
+                    lateEntries.askForReason(closedYears ? valued : onlyFor(late, ClosedYearGuard.GROUNDS, valued));
+        }
         FormSchema schema = actions.offer(withReason, initiative.id(), null)
                 .schema()
                 .withChoice(SOURCE, options)
@@ -136,6 +151,15 @@ class RecordInitiativeExpense implements FormCommand<Initiative, RecordInitiativ
                                 SOURCE,
                                 messages.getMessage("quick.expense.none", null, LocaleContextHolder.getLocale()))
                         : schema);
+    }
+
+    /** Shows a field only while one of these sources is chosen. */
+    private static TaskForms.PreparedForm onlyFor(List<String> keys, String field, TaskForms.PreparedForm form) {
+        String hide =
+                keys.stream().map(it -> SOURCE + " != \"" + it + "\"").collect(Collectors.joining(" and ", "=", ""));
+        FormSchema schema = form.schema();
+        return form.withSchema(
+                keys.isEmpty() || schema.field(field).isEmpty() ? schema.without(field) : schema.hiding(field, hide));
     }
 
     @Override

@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
 record RecordInitiativeExpenseForm(
         String source,
         BigDecimal amount,
+        @Nullable BigDecimal pesoValue,
         LocalDate day,
         String concept,
         String payee,

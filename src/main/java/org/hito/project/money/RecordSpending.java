@@ -9,6 +9,7 @@ import org.hito.command.CommandRoute;
 import org.hito.command.LocksInitiative;
 import org.hito.command.SubjectLoader;
 import org.hito.command.Target;
+import org.hito.finance.contribution.FundedProjects;
 import org.hito.finance.contribution.RejectedMovementLogger;
 import org.hito.finance.ledger.ExpenseActions;
 import org.hito.finance.ledger.ProjectExpenses;
@@ -124,7 +125,9 @@ public class RecordSpending implements FormCommand<Project, Spending>, SubjectLo
     @Override
     public TaskForms.PreparedForm adjust(TaskForms.PreparedForm form, Project project) {
         return actions.offer(
-                project.running() ? closedYearGuard.adjust(form, project.initiative()) : lateEntries.askForReason(form),
+                project.running() && !money.inParts(project)
+                        ? closedYearGuard.adjust(form, project.initiative())
+                        : lateEntries.askForReason(form),
                 project.initiative(),
                 null);
     }
@@ -161,7 +164,10 @@ public class RecordSpending implements FormCommand<Project, Spending>, SubjectLo
                 Objects.requireNonNullElse(form.evidence(), List.of()),
                 currentUser.person(),
                 clock.instant());
-        money.require(project, spending.amount());
+        money.require(
+                project,
+                new FundedProjects.Expense(spending.id(), form.concept(), form.spentOn(), form.amount()),
+                form.grounds());
         closedYearGuard.announce(project.initiative(), form.grounds(), spending.spentOn());
         expenses.check(project.initiative(), spending);
         expenses.add(

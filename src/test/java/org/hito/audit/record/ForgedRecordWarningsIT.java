@@ -66,6 +66,9 @@ class ForgedRecordWarningsIT {
             Map.entry(
                     "late-entry",
                     "gen_random_uuid(), initiative, id, recorded_by, recorded_at FROM finance_movement WHERE recorded_by IS NOT NULL"),
+            Map.entry(
+                    "peso-value",
+                    "gen_random_uuid(), initiative, id, 1, recorded_by, recorded_at FROM finance_movement WHERE recorded_by IS NOT NULL"),
             Map.entry("instance-migration", "id, initiative, 'process', 'source', 1, started_at FROM request"),
             Map.entry(
                     "vote-objection",

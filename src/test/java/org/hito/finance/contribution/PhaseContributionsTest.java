@@ -181,6 +181,7 @@ class PhaseContributionsTest {
                             "record-receipt",
                             stage.director(),
                             promised.promisedAt()),
+                    null,
                     Map.of());
             return promised;
         });

@@ -189,10 +189,14 @@ final class Chamber {
 
     /** Records a receipt or an expense of a contribution, and returns its id. */
     String movement(String contribution, String kind, String day, long amount, String concept) {
+        return movement(contribution, kind, concept, "day: '%s', amount: %s".formatted(day, amount));
+    }
+
+    String movement(String contribution, String kind, String concept, String answers) {
         JsonNode changed = post(
                 "director",
                 "/api/contributions/" + contribution + "/" + kind,
-                "{data: {day: '%s', amount: %s, concept: '%s'}}".formatted(day, amount, concept),
+                "{data: {concept: '%s', %s}}".formatted(concept, answers),
                 200);
         return id(find(changed.path("movements"), "/concept", concept));
     }

@@ -48,7 +48,13 @@ record FundingScenario(Chamber chamber) {
         String project = chamber.name("dollarProject", projects.propose(proposal, "GO", "GO", "GO"));
         String pledge = chamber.name("dollarPledge", pledge(projects.initiative(), project, 20_000, "USD"));
         move(pledge, "receipts", 20_000, "Giro desde el exterior");
-        chamber.name("dollarExpense", move(pledge, "spendings", 5_000, "Auditoría de la certificadora"));
+        chamber.name(
+                "dollarExpense",
+                chamber.movement(
+                        pledge,
+                        "spendings",
+                        "Auditoría de la certificadora",
+                        "day: '%s', amount: 5000, pesoValue: 20000000".formatted(today())));
     }
 
     private void trial() {
