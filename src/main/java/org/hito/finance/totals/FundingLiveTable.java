@@ -74,8 +74,8 @@ class FundingLiveTable implements RecordDeclaration {
     }
 
     private Map<String, BigDecimal> gaps(List<String> keys) {
-        Map<UUID, YearGap> gaps =
-                periods.gaps(keys.stream().map(FundingLiveTable::initiative).toList(), calendar.today(), Map.of());
+        Map<UUID, YearGap> gaps = periods.gaps(
+                keys.stream().map(FundingLiveTable::initiative).distinct().toList(), calendar.today(), Map.of());
         return keys.stream()
                 .distinct()
                 .collect(Collectors.toMap(

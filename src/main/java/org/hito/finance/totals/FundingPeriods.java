@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.hito.finance.contribution.Contribution;
 import org.hito.finance.contribution.ResourcePlan;
@@ -80,6 +81,15 @@ public class FundingPeriods {
     /** @param budgetsThen the budgets of the plans on that day, where they are known */
     public Map<UUID, FundingPeriod> until(
             Collection<UUID> initiatives, @Nullable Integer year, LocalDate day, Map<UUID, BigDecimal> budgetsThen) {
+        return load(initiatives, year, day, budgetsThen, this::readsEntries);
+    }
+
+    private Map<UUID, FundingPeriod> load(
+            Collection<UUID> initiatives,
+            @Nullable Integer year,
+            LocalDate day,
+            Map<UUID, BigDecimal> budgetsThen,
+            Predicate<UUID> readsEntries) {
         if (initiatives.isEmpty()) {
             return Map.of();
         }
@@ -99,7 +109,7 @@ public class FundingPeriods {
                                 pledges.getOrDefault(it, List.of()),
                                 movements.getOrDefault(it, List.of()),
                                 day,
-                                () -> readsEntries(it))));
+                                () -> readsEntries.test(it))));
     }
 
     /**
@@ -122,29 +132,8 @@ public class FundingPeriods {
     /** For the year of that day. An initiative without a budget for it is left out. */
     Map<UUID, YearGap> gaps(Collection<UUID> initiatives, LocalDate day, Map<UUID, BigDecimal> budgetsThen) {
         Map<UUID, YearGap> gaps = new HashMap<>();
-        if (initiatives.isEmpty()) {
-            return gaps;
-        }
-        int year = day.getYear();
-        Map<UUID, ResourcePlan> plans = summaries.plans(initiatives, day);
-        Map<UUID, List<Contribution>> pledges = summaries.contributions(initiatives, day);
-        Map<UUID, BigDecimal> approved = new HashMap<>(approved(initiatives, year));
-        approved.putAll(budgetsThen);
-        Set<UUID> inactive = inactiveIn(initiatives, year);
-        Map<UUID, List<MovementSum>> movements = movements(initiatives, day);
-        for (UUID it : initiatives) {
-            ResourcePlan need = inactive.contains(it) ? null : need(year, approved.get(it), plans.get(it));
-            if (need != null) {
-                gaps.put(
-                        it,
-                        YearGap.of(
-                                year,
-                                need,
-                                pledges.getOrDefault(it, List.of()),
-                                movements.getOrDefault(it, List.of()),
-                                day));
-            }
-        }
+        load(initiatives, day.getYear(), day, budgetsThen, _ -> false)
+                .forEach((id, period) -> gaps.compute(id, (_, _) -> period.gap()));
         return gaps;
     }
 
