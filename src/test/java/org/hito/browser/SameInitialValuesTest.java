@@ -18,6 +18,7 @@ import java.util.stream.Stream;
 import org.hito.audit.record.RecordTypes;
 import org.hito.command.CommandDefinition;
 import org.hito.command.Commands;
+import org.hito.finance.MoneyFixture;
 import org.hito.journey.ApiClient;
 import org.hito.journey.DemoUserDriver;
 import org.hito.journey.ReadablePaths;
@@ -32,6 +33,7 @@ import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.beans.factory.config.AutowireCapableBeanFactory;
 import org.springframework.boot.test.web.server.LocalServerPort;
+import org.springframework.context.ApplicationContext;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.web.servlet.mvc.method.annotation.RequestMappingHandlerMapping;
 import org.springframework.web.util.UriTemplate;
@@ -75,6 +77,9 @@ class SameInitialValuesTest {
 
     @Autowired
     JdbcTemplate jdbc;
+
+    @Autowired
+    ApplicationContext context;
 
     @Autowired
     Clock clock;
@@ -250,6 +255,7 @@ class SameInitialValuesTest {
         beans.createBean(InitiativeFormStates.class).prepare();
         List<FormLocation> locations =
                 new ArrayList<>(beans.createBean(FirmFormStates.class).prepare());
+        locations.add(unvaluedExpense());
         locations.addAll(beans.createBean(CouncilFormStates.class).prepare());
 
         // The earlier tokens and sessions have expired.
@@ -262,6 +268,19 @@ class SameInitialValuesTest {
                     client.get(person, it.api()).must(200).body());
         }
         compareOpenTasks();
+    }
+
+    /** Only an earlier release could record such an expense. */
+    private FormLocation unvaluedExpense() {
+        MoneyFixture money = new MoneyFixture(context);
+        String dollars = money.pledge(1000, "project", money.project(), "currency", "USD");
+        money.receive(dollars, 1000);
+        String expense = money.spend(dollars, 500, "pesoValue", 1);
+        jdbc.update("DELETE FROM finance_peso_value WHERE entry = ?::uuid", expense);
+        return new FormLocation(
+                money.stage.director(),
+                "/movements/" + expense + "/peso-value",
+                "/api/forms/value-expense?about=" + expense);
     }
 
     private void compareCommand(String form, String page, String about) {

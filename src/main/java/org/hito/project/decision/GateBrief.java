@@ -16,7 +16,7 @@ public record GateBrief(
         List<String> warnings,
         @Nullable Integer score) {
 
-    /** The warnings that stand beside no rating. */
+    /** The warnings that concern no rating. */
     public List<String> factWarnings() {
         return warnings.stream()
                 .filter(text -> ratings.stream().noneMatch(it -> text.equals(it.warning())))

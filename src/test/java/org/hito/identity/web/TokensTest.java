@@ -221,7 +221,7 @@ class TokensTest {
                 .isNotEmpty()
                 .allMatch(
                         it -> it.matches(
-                                "POST /api/(contributions.*|charges.*|documents|.*/(spendings|expenses|statements|movements/(assign|imports.*)))"));
+                                "POST /api/(contributions.*|charges.*|documents|.*/(spendings|expenses|statements|peso-value|movements/(assign|imports.*)))"));
         assertThat(isInArea(token, HttpMethod.GET, "/api/forms/record-receipt")).isTrue();
         assertThat(isInArea(token, HttpMethod.GET, "/api/forms/record-need")).isFalse();
     }
