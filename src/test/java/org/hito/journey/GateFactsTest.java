@@ -2,6 +2,7 @@ package org.hito.journey;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.hito.project.gate.ReassignGates;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -142,6 +143,39 @@ class GateFactsTest extends ProjectJourney {
         JsonNode funded = decisions("director", id).get(0);
         assertThat(funded.path("released").asInt()).isEqualTo(999_000_000);
         assertThat(funded.path("round").asString()).isEqualTo(player.newestRound(initiative));
+    }
+
+    @Test
+    void aReturnedProjectThatAnEarlierReleaseGaveToTheDirectorGoesBackToTheCouncil(@Autowired ReassignGates job)
+            throws SQLException {
+        String id = propose(MACRO);
+        formulate(id);
+        vote(id, "RETURN");
+        next(id, "screen-project");
+        next(id, "decide-gate");
+        // Hides the return while the gate is routed, because Hito 0.6.0 ignored it.
+        storeCouncilOutcome(id, "GO");
+        next(id, "formulate-project", Map.of("amount", of(999_000_000)));
+        advise(id);
+        storeCouncilOutcome(id, "RECYCLE");
+
+        JsonNode task = tasks("director", id).getFirst();
+        assertThat(page("director", "/tasks/" + task.path("id").asString())).contains("solo el consejo puede aprobar");
+        assertThat(player.tryToComplete("director", initiative, task, Map.of("decision", of("GO")))
+                        .must(422)
+                        .body()
+                        .toString())
+                .contains("Hito se lo enviará");
+
+        job.execute();
+
+        assertThat(tasks("director", id)).isEmpty();
+        vote(id, "APPROVE");
+        JsonNode funded = decisions("director", id).getFirst();
+        assertThat(funded.path("released").asInt()).isEqualTo(999_000_000);
+        assertThat(funded.path("round").asString()).isEqualTo(player.newestRound(initiative));
+        assertThat(tasks("director", id)).extracting(it -> it.path("definition").asString()).containsExactly("report-progress");
+        assertRecordsMatchAuditLog();
     }
 
     @Test
@@ -321,14 +355,18 @@ class GateFactsTest extends ProjectJourney {
     }
 
     private void store(String project, Object facts, Object assessment) throws SQLException {
+        overwrite("UPDATE project_decision SET facts = ?, assessment = ? WHERE project = ?::uuid", facts, assessment, project);
+    }
+
+    private void storeCouncilOutcome(String project, String outcome) throws SQLException {
+        overwrite("UPDATE project_decision SET outcome = ? WHERE project = ?::uuid AND item IS NOT NULL", outcome, project);
+    }
+
+    private void overwrite(String sql, Object... values) throws SQLException {
         try (Connection connection = TestPostgres.asSuperuser(url)) {
             JdbcClient owner = JdbcClient.create(new SingleConnectionDataSource(connection, true));
             owner.sql("SET session_replication_role = replica").update();
-            owner.sql("UPDATE project_decision SET facts = ?, assessment = ? WHERE project = ?::uuid")
-                    .param(facts)
-                    .param(assessment)
-                    .param(project)
-                    .update();
+            owner.sql(sql).params(values).update();
         }
     }
 

@@ -10,6 +10,7 @@ import java.util.UUID;
 import org.hito.audit.AuditLog;
 import org.hito.council.condition.DropObsoleteConditions;
 import org.hito.platform.CurrentUser;
+import org.hito.platform.NotAllowed;
 import org.hito.platform.Permission;
 import org.hito.project.ProjectAuditEvents;
 import org.hito.project.assessment.Assessments;
@@ -17,6 +18,7 @@ import org.hito.project.assessment.GateBasis;
 import org.hito.project.assessment.GateBasisReader;
 import org.hito.project.assessment.GateDecision;
 import org.hito.project.assessment.GateDecisions;
+import org.hito.project.decision.CouncilGateRule;
 import org.hito.project.document.ProjectSheetContent;
 import org.hito.project.document.PromisedBaselines;
 import org.hito.project.money.LeftoverCash;
@@ -45,6 +47,8 @@ import tools.jackson.databind.json.JsonMapper;
 @Component
 public class DecideGate {
 
+    public static final String OWED_TO_COUNCIL = "problem.gate-owed-to-council";
+
     private final Projects projects;
     private final ProjectSheets sheets;
     private final ProjectSheetContent sheetContent;
@@ -53,6 +57,7 @@ public class DecideGate {
     private final PromisedBaselines promisedBaselines;
     private final GateDecisions decisions;
     private final GateDeciders deciders;
+    private final CouncilGateRule councilRule;
     private final DropObsoleteConditions dropObsoleteConditions;
     private final AuditLog auditLog;
     private final Clock clock;
@@ -71,6 +76,7 @@ public class DecideGate {
             PromisedBaselines promisedBaselines,
             GateDecisions decisions,
             GateDeciders deciders,
+            CouncilGateRule councilRule,
             DropObsoleteConditions dropObsoleteConditions,
             AuditLog auditLog,
             Clock clock,
@@ -87,6 +93,7 @@ public class DecideGate {
         this.promisedBaselines = promisedBaselines;
         this.decisions = decisions;
         this.deciders = deciders;
+        this.councilRule = councilRule;
         this.dropObsoleteConditions = dropObsoleteConditions;
         this.auditLog = auditLog;
         this.clock = clock;
@@ -207,13 +214,15 @@ public class DecideGate {
         notifications.send(project, decision);
     }
 
-    /** Whether the money that passing the gate would release may be released now. */
+    /** Whether a person may pass the gate now, and so release its money. */
     public Permission toRelease(Project project) {
+        Permission byPerson = Permission.granted()
+                .unless(councilRule.isOwedToCouncil(project), () -> new NotAllowed(OWED_TO_COUNCIL));
         return project.nextRelease().signum() == 0
-                ? Permission.granted()
+                ? byPerson
                 : conditions.stream()
                         .map(it -> it.toRelease(project.initiative()))
-                        .reduce(Permission.granted(), Permission::and);
+                        .reduce(byPerson, Permission::and);
     }
 
     /** Returns the rule that lets this person decide, and throws if the person may not. Returns null if a council decided. */

@@ -10,12 +10,14 @@ import org.hito.platform.lock.InitiativeLocks;
 import org.hito.platform.scheduling.JobItem;
 import org.hito.platform.scheduling.JobItems;
 import org.hito.project.ProjectAuditEvents;
+import org.hito.project.decision.CouncilGateRule;
 import org.hito.project.register.GateDeciders;
 import org.hito.project.register.GateDeciders.Decider;
 import org.hito.project.register.Project;
 import org.hito.project.register.ProjectAuditWriter;
 import org.hito.project.register.ProjectModels;
 import org.hito.project.register.Projects;
+import org.hito.workflow.engine.Processes;
 import org.hito.workflow.task.TaskOperations;
 import org.hito.workflow.task.TaskRow;
 import org.springframework.context.event.EventListener;
@@ -33,6 +35,8 @@ public class ReassignGates {
     private final TaskOperations tasks;
     private final Projects projects;
     private final GateDeciders deciders;
+    private final CouncilGateRule councilRule;
+    private final Processes processes;
     private final AuditLog auditLog;
     private final JobItems items;
     private final InitiativeLocks locks;
@@ -41,12 +45,16 @@ public class ReassignGates {
             TaskOperations tasks,
             Projects projects,
             GateDeciders deciders,
+            CouncilGateRule councilRule,
+            Processes processes,
             AuditLog auditLog,
             JobItems items,
             InitiativeLocks locks) {
         this.tasks = tasks;
         this.projects = projects;
         this.deciders = deciders;
+        this.councilRule = councilRule;
+        this.processes = processes;
         this.auditLog = auditLog;
         this.items = items;
         this.locks = locks;
@@ -76,8 +84,23 @@ public class ReassignGates {
                 "gates",
                 waiting().toList(),
                 it -> new JobItem(it.businessKey(), it.initiative()),
-                this::isMisdirected,
-                task -> waiting().filter(it -> it.id().equals(task.id())).forEach(this::reassign));
+                it -> isOwedToCouncil(it) || isMisdirected(it),
+                task -> waiting().filter(it -> it.id().equals(task.id())).forEach(this::redirect));
+    }
+
+    private void redirect(TaskRow task) {
+        if (isOwedToCouncil(task)) {
+            processes.moveToken(task.processInstance(), task.element(), ProjectModels.ASSESSMENT);
+        } else {
+            reassign(task);
+        }
+    }
+
+    /** The process of an initiative on hold cannot move, so its task waits for a later run. */
+    private boolean isOwedToCouncil(TaskRow task) {
+        return task.element().equals(ProjectModels.APPROVAL)
+                && !task.held()
+                && councilRule.isOwedToCouncil(projects.get(UUID.fromString(task.businessKey())));
     }
 
     private boolean isMisdirected(TaskRow task) {

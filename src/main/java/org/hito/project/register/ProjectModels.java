@@ -9,8 +9,14 @@ public final class ProjectModels {
     public static final String STAGE = "project-stage";
     public static final String GATE = "project-gate";
 
+    /** The first step of {@link #GATE}. The choice of the decider follows it. */
+    public static final String ASSESSMENT = "ServiceTask_AssessGate";
+
+    /** The user task in which a person can pass a gate. */
+    public static final String APPROVAL = "UserTask_DecideGate";
+
     /** The user tasks in which a person decides at a gate. */
-    public static final Set<String> DECISIONS = Set.of("UserTask_DecideGate", "UserTask_DecideUnmet");
+    public static final Set<String> DECISIONS = Set.of(APPROVAL, "UserTask_DecideUnmet");
 
     /** The user task that waits while a gate has put the project on hold. */
     public static final String ON_HOLD = "UserTask_ResumeProject";

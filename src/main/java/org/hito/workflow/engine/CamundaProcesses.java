@@ -133,6 +133,17 @@ class CamundaProcesses implements Processes {
         return false;
     }
 
+    @Override
+    public void moveToken(String instance, String from, String to) {
+        currentUser.asProcess(() -> {
+            runtime.createProcessInstanceModification(instance)
+                    .startBeforeActivity(to)
+                    .cancelAllForActivity(from)
+                    .execute();
+            return true;
+        });
+    }
+
     /** @param activity the instance of its call activity */
     private record Caller(String instance, String definition, String activity) {}
 

@@ -32,6 +32,9 @@ public interface Processes {
      */
     boolean returnToTask(String form, String calledProcess, String businessKey);
 
+    /** Cancels what waits at one element of a process instance, and continues before another. */
+    void moveToken(String instance, String from, String to);
+
     /** Completes a user task; {@link org.hito.platform.StateConflict} if it is gone. */
     void completeTask(String task, Map<String, Object> facts);
 

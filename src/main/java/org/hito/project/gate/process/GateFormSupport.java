@@ -95,9 +95,13 @@ class GateFormSupport {
     List<FieldError> check(TaskFacts task, Answers answers) {
         boolean goesOn =
                 answers.text("decision").filter(GateOutcome.GO.name()::equals).isPresent();
-        return goesOn && releaseBlockedReason(task).isPresent()
-                ? List.of(FieldError.byRule("decision", "money-held-back"))
-                : past(answers);
+        return decideGate
+                .toRelease(projects.get(ProjectKey.of(task)))
+                .denial()
+                .filter(_ -> goesOn)
+                .map(it -> it.messageKey().equals(DecideGate.OWED_TO_COUNCIL) ? "owed-to-council" : "money-held-back")
+                .map(rule -> List.of(FieldError.byRule("decision", rule)))
+                .orElseGet(() -> past(answers));
     }
 
     private List<FieldError> past(Answers answers) {
