@@ -2,6 +2,7 @@ package org.hito.journey;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import tools.jackson.databind.node.ObjectNode;
 import org.hito.project.gate.ReassignGates;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -204,6 +205,29 @@ class GateFactsTest extends ProjectJourney {
                 .extracting(it -> String.join(" ", it.path("warnings").findValuesAsString("code")))
                 .containsExactly("RESULTS_REACHED NOTHING_SPENT", "NOTHING_SPENT");
         assertThat(page("auditor", "/projects/" + id + "/gates/7")).contains("no tiene ningún gasto registrado");
+        assertRecordsMatchAuditLog();
+    }
+
+    @Test
+    void aDeliverableKeepsItsProgressWhenItsRowGetsAnotherNameOwnerAndPlace() {
+        String id = propose(Map.of());
+        formulate(id);
+        next(id, "decide-gate");
+        next(id, "report-progress", Map.of("status", of("DONE")));
+        next(id, "decide-gate", Map.of("decision", of("RECYCLE")));
+        String task = "/api/tasks/" + tasks("director", id).getFirst().path("id").asString();
+        JsonNode form = client.get("director", task + "/form").must(200).body();
+        ObjectNode data = new SchemaFiller(() -> "", Map.of()).fill(form);
+        ObjectNode row = (ObjectNode) data.at("/deliverables/0");
+        data.withArray("deliverables").insert(0, row.deepCopy().put("deliverable", "Nuevo"));
+        row.put("deliverable", "Renombrado").put("owner", "Otra persona");
+        row.set("_id", form.at("/rowIds/deliverables/0"));
+
+        client.post("director", task + "/complete", Map.of("data", data)).must(200);
+
+        assertThat(jdbc.queryForList(
+                        "SELECT deliverable || ' ' || progress FROM project_deliverable WHERE project = ?::uuid", String.class, id))
+                .containsExactlyInAnyOrder("Nuevo 0", "Renombrado 100");
         assertRecordsMatchAuditLog();
     }
 

@@ -3,6 +3,7 @@ package org.hito.project.register;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.function.BiPredicate;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -35,16 +36,22 @@ public record Deliverable(
     }
 
     /**
-     * Returns a new plan with the progress that was reported under the old one. A deliverable is recognised by its name or, if
-     * it was renamed, by its owner and both dates.
+     * Returns a new plan with the progress that was reported under the old one. A deliverable is recognised by its name, by its
+     * former name, or else by its owner and both dates.
+     *
+     * @param formerNames by the names in the new plan, as far as they are known
      */
-    static List<Deliverable> replanned(List<Deliverable> before, List<Deliverable> plan) {
+    static List<Deliverable> replanned(
+            List<Deliverable> before, List<Deliverable> plan, Map<String, String> formerNames) {
         List<Deliverable> result = new ArrayList<>(plan);
         List<Deliverable> unmatched = new ArrayList<>(before);
         List<Integer> rows =
                 new ArrayList<>(IntStream.range(0, plan.size()).boxed().toList());
         for (BiPredicate<Deliverable, Deliverable> same : List.<BiPredicate<Deliverable, Deliverable>>of(
-                (a, b) -> a.hasNameOf(b) && a.hasScheduleOf(b), Deliverable::hasNameOf, Deliverable::hasScheduleOf)) {
+                (a, b) -> a.hasNameOf(b) && a.hasScheduleOf(b),
+                Deliverable::hasNameOf,
+                (a, b) -> a.deliverable.equals(formerNames.get(b.deliverable)),
+                Deliverable::hasScheduleOf)) {
             for (Integer row : List.copyOf(rows)) {
                 Deliverable planned = plan.get(row);
                 unmatched.stream()

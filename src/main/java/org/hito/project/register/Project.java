@@ -6,6 +6,7 @@ import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
@@ -175,8 +176,13 @@ public class Project {
     }
 
     public void formulate(Formulation settled) {
+        formulate(settled, Map.of());
+    }
+
+    /** @param formerNames what each deliverable was called in the previous formulation, by its new name */
+    public void formulate(Formulation settled, Map<String, String> formerNames) {
         course.mustBeBefore(Gate.G2);
-        deliverables = Deliverable.replanned(deliverables, settled.deliverables());
+        deliverables = Deliverable.replanned(deliverables, settled.deliverables(), formerNames);
         contributions = List.copyOf(settled.contributions());
         partners = List.copyOf(settled.partners());
         parts = budget().planned(settled.parts()).parts();

@@ -56,8 +56,8 @@ public class WorkOnProject {
     }
 
     @Transactional(propagation = Propagation.MANDATORY)
-    public void formulate(UUID id, Formulation settled) {
-        auditLog.record(changed(id, ProjectAuditEvents.FORMULATED, it -> it.formulate(settled))
+    public void formulate(UUID id, Formulation settled, Map<String, String> formerNames) {
+        auditLog.record(changed(id, ProjectAuditEvents.FORMULATED, it -> it.formulate(settled, formerNames))
                 .with("promised", ProjectAuditWriter.promises(settled.contributions())));
         funding.register(projects.get(id));
     }

@@ -3,11 +3,14 @@ package org.hito.project.work.process;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.stream.Collectors;
 import org.hito.form.FieldError;
 import org.hito.form.ListIds;
+import org.hito.form.RowIds;
 import org.hito.organisation.listing.ListedParticipants;
 import org.hito.project.register.Budget;
 import org.hito.project.register.BudgetPart.Purpose;
@@ -16,6 +19,7 @@ import org.hito.project.register.process.CriteriaAnswers;
 import org.hito.project.register.process.ProjectKey;
 import org.hito.project.work.WorkOnProject;
 import org.hito.workflow.task.TaskFacts;
+import org.hito.workflow.task.answer.FormEntries;
 import org.hito.workflow.task.form.Answers;
 import org.hito.workflow.task.form.FormHandler;
 import org.hito.workflow.task.form.FormPrefill;
@@ -32,12 +36,19 @@ class FormulateProjectHandler implements FormHandler<FormulateProjectForm> {
     private final WorkOnProject work;
     private final JsonMapper json;
     private final ListedParticipants participants;
+    private final FormEntries entries;
 
-    FormulateProjectHandler(Projects projects, WorkOnProject work, JsonMapper json, ListedParticipants participants) {
+    FormulateProjectHandler(
+            Projects projects,
+            WorkOnProject work,
+            JsonMapper json,
+            ListedParticipants participants,
+            FormEntries entries) {
         this.projects = projects;
         this.work = work;
         this.json = json;
         this.participants = participants;
+        this.entries = entries;
     }
 
     /** Prefills only the unreleased budget parts, because released ones cannot change. */
@@ -105,7 +116,29 @@ class FormulateProjectHandler implements FormHandler<FormulateProjectForm> {
                         "contributions",
                         "partners",
                         "evidence"));
-        participants.apply(task, form, rowIds, rows -> work.formulate(project, form.formulation()));
+        participants.apply(
+                task,
+                form,
+                rowIds,
+                rows -> work.formulate(project, form.formulation(), formerNames(task, form, rowIds)));
         return Map.of();
+    }
+
+    /** What each deliverable's row was called in the previous formulation, by its new name. */
+    private Map<String, String> formerNames(TaskFacts task, FormulateProjectForm form, ListIds rowIds) {
+        Map<String, String> byId = new HashMap<>();
+        entries.newestSubmitted(task.businessKey(), task.form())
+                .ifPresent(previous -> previous.withRowIds()
+                        .path("deliverables")
+                        .forEach(row ->
+                                byId.put(RowIds.of(row), row.path("deliverable").asString())));
+        return rowIds.applyTo(json.valueToTree(form))
+                .path("deliverables")
+                .valueStream()
+                .filter(row -> byId.containsKey(RowIds.of(row)))
+                .collect(Collectors.toMap(
+                        row -> row.path("deliverable").asString(),
+                        row -> byId.get(RowIds.of(row)),
+                        (first, _) -> first));
     }
 }
