@@ -74,9 +74,14 @@ public record GateFacts(
             measured = measured == null ? null : NormalisedNumbers.number(measured);
         }
 
+        /** A target that equals the baseline does not say whether more or less is better. */
+        boolean hasDirection() {
+            return target.compareTo(baseline) != 0;
+        }
+
         /** Whether the value has come less than half the way from its baseline to its target, which may lie above or below. */
         boolean underHalfway() {
-            if (measured == null) {
+            if (measured == null || !hasDirection()) {
                 return false;
             }
             boolean falls = target.compareTo(baseline) < 0;
@@ -103,6 +108,7 @@ public record GateFacts(
     }
 
     boolean mostResultsUnderHalf() {
-        return 2 * results.stream().filter(Result::underHalfway).count() > results.size();
+        return 2 * results.stream().filter(Result::underHalfway).count()
+                > results.stream().filter(Result::hasDirection).count();
     }
 }

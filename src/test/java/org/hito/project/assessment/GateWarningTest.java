@@ -58,7 +58,7 @@ class GateWarningTest {
     @ParameterizedTest
     @CsvSource({
         "0, 10, 0, true", "0, 10, 5, false", "40, 100, 70, false", "40, 100, 69, true",
-        "80, 90, 60, true", "80, 90, 85, false", "80, 80, 80, false", "80, 80, 79, true",
+        "80, 90, 60, true", "80, 90, 85, false", "80, 80, 80, false", "80, 80, 79, false",
         "10, 6, 10, true", "10, 6, 8, false", "10, 6, 2, false", "10, 0, 6, true",
         "-10, -2, -2, false", "-10, -2, -7, true", "0, 10, , false"
     })
@@ -78,6 +78,15 @@ class GateWarningTest {
 
         assertThat(GateWarning.of(rated("HIGH", "resultsReached"), facts(0, 0, DELIVERED, results)))
                 .isEqualTo(warned ? List.of(GateWarning.RESULTS_REACHED) : List.of());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, true", "10, false"})
+    void resultsThatAreToBeKeptDoNotCount(BigDecimal sales, boolean warned) {
+        var kept = new GateFacts.Result("Quejas", BigDecimal.TEN, BigDecimal.TEN, BigDecimal.ONE);
+        var results = List.of(kept, kept, new GateFacts.Result("Ventas", BigDecimal.ZERO, BigDecimal.TEN, sales));
+
+        assertThat(facts(0, 0, DELIVERED, results).mostResultsUnderHalf()).isEqualTo(warned);
     }
 
     @ParameterizedTest
