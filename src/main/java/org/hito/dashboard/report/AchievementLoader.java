@@ -1,11 +1,11 @@
 package org.hito.dashboard.report;
 
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.stream.Collectors;
 import org.hito.dashboard.Achievements;
 import org.hito.dashboard.report.ReportAchievements.Item;
 import org.hito.dashboard.report.ReportAchievements.Numbers;
@@ -58,10 +58,12 @@ public class AchievementLoader {
         List<UUID> ids = initiatives.stream().map(InitiativeList.Row::id).toList();
         Achievements.Breakdown gains = achievements.of(ids, period.from(), period.to());
         Map<Optional<UUID>, Count> bases = periodEnd
-                .read(period, () -> list.withIds(ids).isEmpty() ? List.<Count>of() : coverage.of(ids))
-                .orElseGet(() -> periodEnd.isPast(period) ? List.of() : coverage.of(ids))
-                .stream()
-                .collect(Collectors.toMap(it -> Optional.ofNullable(it.initiative()), it -> it));
+                .read(
+                        period,
+                        () -> bases(list.withIds(ids).stream()
+                                .map(InitiativeList.Row::id)
+                                .toList()))
+                .orElseGet(() -> periodEnd.isPast(period) ? Map.of() : bases(ids));
         Map<UUID, ReportComment> commentOf = comments.latest(ids, period.from(), period.to());
         List<Item> items = initiatives.stream()
                 .map(it -> new Item(
@@ -70,10 +72,20 @@ public class AchievementLoader {
                         it.name(),
                         Numbers.of(
                                 Objects.requireNonNull(gains.byInitiative().get(it.id())),
-                                bases.getOrDefault(Optional.of(it.id()), Count.NONE)),
+                                bases.get(Optional.of(it.id()))),
                         commentOf.get(it.id())))
                 .toList();
-        Numbers total = Numbers.of(gains.total(), bases.getOrDefault(Optional.<UUID>empty(), Count.NONE));
+        Numbers total = Numbers.of(gains.total(), ids.isEmpty() ? Count.NONE : bases.get(Optional.<UUID>empty()));
         return new ReportAchievements(period.from(), period.to(), total, items, gains.fewSellers());
+    }
+
+    /** A count for each of these initiatives, and their total under the empty key unless there are none. */
+    private Map<Optional<UUID>, Count> bases(List<UUID> recorded) {
+        Map<Optional<UUID>, Count> bases = new HashMap<>();
+        recorded.forEach(it -> bases.put(Optional.of(it), Count.NONE));
+        if (!recorded.isEmpty()) {
+            coverage.of(recorded).forEach(it -> bases.put(Optional.ofNullable(it.initiative()), it));
+        }
+        return bases;
     }
 }

@@ -138,7 +138,8 @@ public class AchievementRows {
                 overlap(achievements, Numbers::participants),
                 overlap(achievements, Numbers::participantsInBase),
                 overlap(achievements, Numbers::baseFirms),
-                null);
+                null,
+                true);
         if (repeated.firmsServed() + repeated.participants() + repeated.baseFirms() < 0) {
             rows.add(cells(text.get("report.repeated"), repeated, currencies));
         }
@@ -154,13 +155,14 @@ public class AchievementRows {
                         .sum();
     }
 
-    private static List<Object> cells(String name, Numbers numbers, Set<String> currencies) {
+    private List<Object> cells(String name, Numbers numbers, Set<String> currencies) {
         boolean hasBase = numbers.baseFirms() != 0;
+        String unknown = numbers.firmsRecorded() ? null : text.get("report.not-recorded");
         List<Object> cells = new ArrayList<>(row(
                 name,
-                numbers.participants(),
+                unknown == null ? numbers.participants() : unknown,
                 hasBase ? numbers.participantsInBase() : null,
-                hasBase ? numbers.baseFirms() : null,
+                hasBase ? numbers.baseFirms() : unknown,
                 percent(numbers),
                 numbers.firmsServed(),
                 numbers.jointPurchases().signum() == 0 ? null : numbers.jointPurchases()));

@@ -54,6 +54,8 @@ public record ReportAchievements(
      * @param participants the firms that take part at the end of the period
      * @param baseFirms the size of the business base; zero without an extract of the mercantile register
      * @param baseShare {@code participantsInBase} divided by {@code baseFirms}, from 0 to 1
+     * @param firmsRecorded false for a period before Hito kept the initiative; in a total, before it kept the first. The
+     *     participants and the base are then unknown, and given as zero
      */
     @Schema(name = "AchievementNumbers")
     public record Numbers(
@@ -64,9 +66,11 @@ public record ReportAchievements(
             int participants,
             int participantsInBase,
             int baseFirms,
-            @Nullable BigDecimal baseShare) {
+            @Nullable BigDecimal baseShare,
+            boolean firmsRecorded) {
 
-        static Numbers of(Achievements.Totals totals, BusinessBaseCoverage.Count base) {
+        static Numbers of(Achievements.Totals totals, BusinessBaseCoverage.@Nullable Count recorded) {
+            BusinessBaseCoverage.Count base = recorded == null ? BusinessBaseCoverage.Count.NONE : recorded;
             return new Numbers(
                     totals.sales(),
                     totals.salesWithheld(),
@@ -75,7 +79,8 @@ public record ReportAchievements(
                     base.participants(),
                     base.participating(),
                     base.firms(),
-                    base.share());
+                    base.share(),
+                    recorded != null);
         }
     }
 }

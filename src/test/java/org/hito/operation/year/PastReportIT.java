@@ -146,7 +146,11 @@ class PastReportIT extends YearTestBase {
         money.receive(money.pledge(900), 900, "day", earlier);
         String none = "Sin datos de ese periodo";
 
-        assertThat(workbook(year - 2).lines().filter(it -> it.contains(none))).hasSize(2);
+        assertThat(workbook(year - 2).lines().filter(it -> it.contains(none)))
+                .as("projects, firms, and the business base of the initiative and in total")
+                .hasSize(4)
+                .filteredOn(it -> it.contains(none + ", , " + none))
+                .hasSize(2);
         assertThat(pdf(year - 2)).contains(none);
         assertThat(workbook(year)).doesNotContain(none);
     }
