@@ -2,8 +2,6 @@ package org.hito.journey;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import tools.jackson.databind.node.ObjectNode;
-import org.hito.project.gate.ReassignGates;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -21,6 +19,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.hito.audit.AuditStream;
 import org.hito.platform.Sha256;
+import org.hito.project.gate.ReassignGates;
 import org.hito.testing.Answer;
 import org.hito.testing.AtDepth;
 import org.hito.testing.Depth;
@@ -34,6 +33,7 @@ import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 import org.springframework.test.web.servlet.request.MockMvcRequestBuilders;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /** A gate shows and stores the facts from the records, and its decision is listed for those who read the project's work. */
 @AtDepth(Depth.CI)
@@ -175,7 +175,9 @@ class GateFactsTest extends ProjectJourney {
         JsonNode funded = decisions("director", id).getFirst();
         assertThat(funded.path("released").asInt()).isEqualTo(999_000_000);
         assertThat(funded.path("round").asString()).isEqualTo(player.newestRound(initiative));
-        assertThat(tasks("director", id)).extracting(it -> it.path("definition").asString()).containsExactly("report-progress");
+        assertThat(tasks("director", id))
+                .extracting(it -> it.path("definition").asString())
+                .containsExactly("report-progress");
         assertRecordsMatchAuditLog();
     }
 
@@ -215,7 +217,8 @@ class GateFactsTest extends ProjectJourney {
         next(id, "decide-gate");
         next(id, "report-progress", Map.of("status", of("DONE")));
         next(id, "decide-gate", Map.of("decision", of("RECYCLE")));
-        String task = "/api/tasks/" + tasks("director", id).getFirst().path("id").asString();
+        String task =
+                "/api/tasks/" + tasks("director", id).getFirst().path("id").asString();
         JsonNode form = client.get("director", task + "/form").must(200).body();
         ObjectNode data = new SchemaFiller(() -> "", Map.of()).fill(form);
         ObjectNode row = (ObjectNode) data.at("/deliverables/0");
@@ -226,9 +229,31 @@ class GateFactsTest extends ProjectJourney {
         client.post("director", task + "/complete", Map.of("data", data)).must(200);
 
         assertThat(jdbc.queryForList(
-                        "SELECT deliverable || ' ' || progress FROM project_deliverable WHERE project = ?::uuid", String.class, id))
+                        "SELECT deliverable || ' ' || progress FROM project_deliverable WHERE project = ?::uuid",
+                        String.class,
+                        id))
                 .containsExactlyInAnyOrder("Nuevo 0", "Renombrado 100");
         assertRecordsMatchAuditLog();
+    }
+
+    @Test
+    void withAForeignPledgeAGateSaysWhatThePesosAloneCover() {
+        String id = propose(Map.of("executionEstimate", of(60_000_000)));
+        formulate(id);
+        String task = "/tasks/" + tasks("director", id).getFirst().path("id").asString();
+        Map<String, Object> data = new HashMap<>(Map.of("initiative", initiative, "project", id, "due", today()));
+        data.putAll(
+                Map.of("contributor", "Fundación Semilla", "source", "PRIVATE", "form", "CASH", "purpose", "Ensayos"));
+        data.putAll(Map.of("amount", 15_500_000, "currency", "COP"));
+        post("/api/contributions", data).must(201);
+        assertThat(page("director", task)).contains("no llegan a la mitad").doesNotContain("solo con los pesos");
+
+        data.putAll(Map.of("contributor", "Fondo Andino", "amount", 20_000, "currency", "USD"));
+        post("/api/contributions", data).must(201);
+
+        assertThat(page("director", task))
+                .containsSubsequence("Cubierto solo con los pesos", "25 % del presupuesto")
+                .doesNotContain("no llegan a la mitad");
     }
 
     @Test
@@ -379,11 +404,18 @@ class GateFactsTest extends ProjectJourney {
     }
 
     private void store(String project, Object facts, Object assessment) throws SQLException {
-        overwrite("UPDATE project_decision SET facts = ?, assessment = ? WHERE project = ?::uuid", facts, assessment, project);
+        overwrite(
+                "UPDATE project_decision SET facts = ?, assessment = ? WHERE project = ?::uuid",
+                facts,
+                assessment,
+                project);
     }
 
     private void storeCouncilOutcome(String project, String outcome) throws SQLException {
-        overwrite("UPDATE project_decision SET outcome = ? WHERE project = ?::uuid AND item IS NOT NULL", outcome, project);
+        overwrite(
+                "UPDATE project_decision SET outcome = ? WHERE project = ?::uuid AND item IS NOT NULL",
+                outcome,
+                project);
     }
 
     private void overwrite(String sql, Object... values) throws SQLException {

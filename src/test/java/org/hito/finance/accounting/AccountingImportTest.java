@@ -79,6 +79,19 @@ class AccountingImportTest {
     }
 
     @Test
+    void aRefundToAFirmIsToldWhereToBeRecorded() {
+        String advice = "abra su aporte y elija «Registrar un reintegro»";
+
+        JsonNode negative = upload(row(5, "Ingreso;700;Giro;;") + row(2, "Ingreso;-200;Devolución de la cuota;;"));
+        assertThat(money.page(imports + "/" + negative.path("id").asString()))
+                .contains("Si devuelve dinero a una empresa u otro aportante, " + advice);
+
+        JsonNode expense = upload(money.today + ";Gasto;200;Devolución de la cuota;Taller Uno;;;\n");
+        assertThat(money.page(imports + "/" + expense.path("id").asString()))
+                .contains("Una devolución a un aportante no es un gasto: " + advice);
+    }
+
+    @Test
     void thePreviewReconcilesAndThePageLinksToTheCorrection() {
         money.receive(pledge, 1000, "day", money.today.minusDays(50));
         String corrected = money.spend(pledge, 10, "day", money.today.minusDays(40));
