@@ -3,9 +3,13 @@ package org.hito.finance;
 /** The permanent names of this module's audit events. */
 public final class FinanceAuditEvents {
 
+    public static final String APPLICATION_AWARDED = "actor.application-awarded";
+    public static final String APPLICATION_RECORDED = "actor.application-recorded";
+    public static final String APPLICATION_REFUSED = "actor.application-refused";
     public static final String CHARGE_CORRECTED = "actor.charge-corrected";
     public static final String CHARGE_WRITTEN_OFF = "actor.charge-written-off";
     public static final String CLOSED_YEAR_CHANGED = "actor.closed-year-changed";
+    public static final String CONTRIBUTION_AMENDED = "actor.contribution-amended";
     public static final String CONTRIBUTION_ANNULLED = "actor.contribution-annulled";
     public static final String CONTRIBUTION_CHANGED = "actor.contribution-changed";
     public static final String CONTRIBUTION_CORRECTED = "actor.contribution-corrected";

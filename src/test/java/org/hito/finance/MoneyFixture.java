@@ -15,6 +15,9 @@ import org.hito.audit.Difference;
 import org.hito.audit.RecordCheck;
 import org.hito.creation.phase.CreationFixture;
 import org.hito.creation.phase.CreationFixture.Stage;
+import org.hito.initiative.closure.ClosureOutcome;
+import org.hito.operation.closing.ClosureOpenItems;
+import org.hito.operation.closing.WindUpInitiative;
 import org.hito.organisation.register.KnownFirm;
 import org.hito.organisation.register.ParticipantRegister;
 import org.hito.platform.CommunityCalendar;
@@ -222,6 +225,58 @@ public final class MoneyFixture {
 
     public JsonNode reschedule(int status, String pledge, LocalDate due) {
         return post(status, "/api/contributions/" + pledge + "/reschedule", Map.of("due", due, "grounds", GROUNDS));
+    }
+
+    /** An application whose funder decides in ten days. */
+    public String application(long amount, Object... changes) {
+        Map<String, Object> data =
+                pledgeData(amount, "applied", true, "decisionDue", today.plusDays(10), "purpose", "Regalías");
+        return submit(201, "/api/contributions", with(data, changes)).path("id").asString();
+    }
+
+    public JsonNode award(int status, String application, LocalDate day, long amount) {
+        return post(status, "/api/contributions/" + application + "/award", Map.of("day", day, "amount", amount));
+    }
+
+    public JsonNode refuse(int status, String application, LocalDate day) {
+        return post(
+                status,
+                "/api/contributions/" + application + "/refusal",
+                Map.of("day", day, "grounds", "No alcanzó el puntaje"));
+    }
+
+    public void markAsTrial() {
+        post(200, path() + "/trial", Map.of("grounds", "Era un ensayo"));
+    }
+
+    /** Closes the initiative as its council decided, with this outcome for all unspent cash. */
+    public void windUp(ClosureOutcome.Fate cash) {
+        JdbcClient jdbc = bean(JdbcClient.class);
+        UUID year = UUID.randomUUID();
+        jdbc.sql("UPDATE initiative SET status = 'OPERATING' WHERE id = ?")
+                .param(stage.initiative())
+                .update();
+        jdbc.sql("""
+                        INSERT INTO operation_year (id, initiative, year, status, outcome, first_quarter, goal, begun_at, approved_at)
+                        VALUES (?, ?, 2031, 'REPORTED', 'REJECTED', 1, 'Vender juntos', past_change(), past_change())
+                        """).params(year, stage.initiative()).update();
+        asDirector(() -> bean(WindUpInitiative.class)
+                .execute(
+                        year,
+                        bean(ClosureOpenItems.class).money(stage.initiative()).stream()
+                                .map(it -> new WindUpInitiative.ItemOutcome(
+                                        it.things(), true, new ClosureOutcome(cash, "Tesorería")))
+                                .toList(),
+                        "Veinte talleres."));
+    }
+
+    public void asDirector(Runnable work) {
+        fixture.as(
+                stage.director(),
+                () -> fixture.inTransaction(() -> {
+                    work.run();
+                    return true;
+                }));
     }
 
     /** Uploads an accounting file with the answers of earlier ones and these, each as {@code key:value}. Returns its preview. */

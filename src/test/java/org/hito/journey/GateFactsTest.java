@@ -130,6 +130,56 @@ class GateFactsTest extends ProjectJourney {
     }
 
     @Test
+    void aCouncilReadsAnApplicationAsOneAndNotAsFunding() {
+        String id = propose(MACRO);
+        next(id, "decide-gate");
+        next(id, "screen-project");
+        next(id, "decide-gate");
+        Map<String, Object> firm = Map.of(
+                "contributor",
+                "Telares del Sur",
+                "kind",
+                "FIRM",
+                "form",
+                "CASH",
+                "amount",
+                5,
+                "description",
+                "Contrapartida");
+        Map<String, Object> royalties =
+                new HashMap<>(Map.of("contributor", "Gobernación", "kind", "PUBLIC_REGIONAL", "form", "CASH"));
+        royalties.putAll(Map.of(
+                "amount", 1_200_000_000, "description", "Regalías", "status", "APPLIED", "decisionDue", today()));
+        String task = "/api/tasks/" + tasks("director", id).get(0).path("id").asString();
+        ObjectNode answers = new SchemaFiller(
+                        () -> client.upload("director", initiative, "plan.pdf", ApiClient.PDF)
+                                .must(201)
+                                .body()
+                                .path("id")
+                                .asString(),
+                        RATED_HIGH)
+                .fill(client.get("director", task + "/form").must(200).body());
+        answers.set("contributions", of(List.of(firm, royalties)));
+        client.post("director", task + "/complete", Map.of("data", answers)).must(200);
+
+        assertThat(page("council1", "/rounds/" + player.newestRound(initiative)))
+                .contains(
+                        "Solo solicitado a Gobernación: 1.200.000.000 COP",
+                        "No cuenta como comprometido",
+                        "no llegan a la mitad del presupuesto")
+                .doesNotContain("Gobernación aporta");
+        assertThat(page("council1", "/projects/" + id + "/sheets/1"))
+                .containsSubsequence("5 COP comprometidos", "Solicitado, sin adjudicar", "1.200.000.000");
+        assertThat(page("director", "/projects/" + id))
+                .containsSubsequence("Solicitado, sin adjudicar", "1.200.000.000");
+        assertThat(page("council1", "/projects/" + id)).doesNotContain("1.200.000.000");
+        vote(id, "APPROVE");
+        assertThat(decisions("director", id).get(0).at("/facts/pledged").asInt())
+                .isEqualTo(5);
+        assertRecordsMatchAuditLog();
+    }
+
+    @Test
     void aProjectThatTheCouncilReturnedGoesBackToItWhateverItsNewAmount() {
         String id = propose(Map.of("executionEstimate", of(3_410_000_000L)));
         formulate(id);

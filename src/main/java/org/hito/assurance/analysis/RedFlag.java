@@ -33,7 +33,7 @@ public enum RedFlag {
             CROSS JOIN LATERAL firm_named(party.name) firm
             JOIN LATERAL (SELECT p.seq, NULL::text AS day, firm.name AS firm, firm.registered FROM audit_entry p JOIN audit_value w USING (stream, seq)
               WHERE p.stream = e.stream AND p.seq < e.seq
-                AND p.event IN ('council.item-submitted', 'actor.contribution-recorded', :ballots)
+                AND p.event IN ('council.item-submitted', 'actor.contribution-recorded', 'actor.application-awarded', :ballots)
                 AND CASE
                   WHEN e.event IN ('project.money-spent', 'actor.contribution-spent') THEN p.event <> 'council.item-submitted'
                     AND firm_key(coalesce(audit_readable(w.data) ->> 'institution', audit_readable(w.data) ->> 'name')) = ANY (firm.keys)
@@ -108,6 +108,18 @@ public enum RedFlag {
             WHERE e.event IN ('actor.expense-before-release', 'actor.expense-valued') AND d ->> 'aboveRelease' IS DISTINCT FROM 'false'
             """),
 
+    /** An initiative with receipts was marked as a trial, which takes its money out of the statements. */
+    TRIAL_WITH_RECEIPTS("""
+            JOIN LATERAL (SELECT last.seq, NULL::text AS day FROM (
+                SELECT DISTINCT ON (audit_readable(w.data) ->> 'contribution') p.seq, audit_readable(w.data) AS data
+                FROM audit_entry p JOIN audit_value w USING (stream, seq)
+                WHERE e.event = 'initiative.marked-as-trial' AND p.stream = e.stream AND p.seq < e.seq AND p.event LIKE 'actor.contribution-%'
+                  AND p.event <> 'actor.contribution-refunded'
+                ORDER BY audit_readable(w.data) ->> 'contribution', p.seq DESC) last
+              WHERE jsonb_path_exists(last.data, '$.received.double() ? (@ > 0)') AND last.data ->> 'status' <> 'WITHDRAWN'
+              ORDER BY last.seq DESC LIMIT 1) other ON true
+            WHERE e.event = 'initiative.marked-as-trial'
+            """),
     /** A project passed a gate despite a warning. Councils of earlier releases were shown none, and are not flagged. */
     GATE_WARNING("""
             CROSS JOIN (SELECT NULL::bigint AS seq, NULL::text AS day) other

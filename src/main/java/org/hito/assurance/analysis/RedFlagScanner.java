@@ -67,6 +67,8 @@ class RedFlagScanner {
             "",
             RedFlag.GATE_WARNING,
             "",
+            RedFlag.TRIAL_WITH_RECEIPTS,
+            "",
             RedFlag.NO_RECEIPT,
             "AND d -> 'documents' = '[]'",
             RedFlag.LATE,
@@ -82,7 +84,7 @@ class RedFlagScanner {
                 SELECT p.stream, array_agg(DISTINCT audit_readable(w.data) ->> 'payee') AS payees,
                   ARRAY(SELECT DISTINCT firm_key(coalesce(audit_readable(x.data) ->> 'institution', audit_readable(x.data) ->> 'name'))
                     FROM audit_entry q JOIN audit_value x USING (stream, seq)
-                    WHERE q.stream = p.stream AND q.event IN ('actor.contribution-recorded', %s)) AS related
+                    WHERE q.stream = p.stream AND q.event IN ('actor.contribution-recorded', 'actor.application-awarded', %s)) AS related
                 FROM asked a JOIN audit_entry p ON p.stream = a.stream AND p.seq > a.after AND p.seq <= a.until
                 JOIN audit_value w ON w.stream = p.stream AND w.seq = p.seq
                 WHERE p.event IN ('project.money-spent', 'actor.contribution-spent') GROUP BY p.stream)

@@ -1,11 +1,14 @@
 package org.hito.briefing.brief;
 
+import java.math.BigDecimal;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -24,6 +27,9 @@ import org.hito.council.round.RoundList;
 import org.hito.creation.revision.RevisionComparison;
 import org.hito.dashboard.status.Health;
 import org.hito.dashboard.status.InitiativeHealth;
+import org.hito.finance.contribution.Contribution;
+import org.hito.finance.contribution.ContributionStatus;
+import org.hito.finance.contribution.Contributions;
 import org.hito.finance.totals.FundingPeriod;
 import org.hito.finance.totals.FundingPeriods;
 import org.hito.workflow.task.answer.AnswerDifference;
@@ -50,6 +56,7 @@ public class Briefs {
     private final FundingPeriods funding;
     private final MatterComparison comparison;
     private final RevisionComparison revisions;
+    private final Contributions contributions;
 
     Briefs(
             List<SubmissionReader> readers,
@@ -61,7 +68,8 @@ public class Briefs {
             OutdatedOpinions outdatedOpinions,
             FundingPeriods funding,
             MatterComparison comparison,
-            RevisionComparison revisions) {
+            RevisionComparison revisions,
+            Contributions contributions) {
         this.readers = readers;
         this.rounds = rounds;
         this.health = health;
@@ -72,6 +80,7 @@ public class Briefs {
         this.funding = funding;
         this.comparison = comparison;
         this.revisions = revisions;
+        this.contributions = contributions;
     }
 
     /** The caller has checked that the user sees the item and is not recused from it. */
@@ -94,6 +103,7 @@ public class Briefs {
         Previous previous = facts.isPresent() ? facts.get().previous() : comparison.previous(item);
         List<Section> summary = List.of(
                 section("brief.amounts", amounts),
+                section("funding.applications", applications(initiative, item.project())),
                 changedFigures(previous),
                 new Section(texts.get("brief.gaps"), facts.map(Facts::gaps).orElse(List.of())),
                 new Section(
@@ -177,6 +187,25 @@ public class Briefs {
                         texts.number(money.gap()),
                         texts.number(money.missing()),
                         money.gap().signum()));
+    }
+
+    /** Councils read totals, so no funder is named. A matter that is no project has those for operations. */
+    private List<Line> applications(UUID initiative, @Nullable UUID project) {
+        return contributions.applications(initiative).stream()
+                .filter(it -> it.status() == ContributionStatus.APPLIED && Objects.equals(it.project(), project))
+                .sorted(Comparator.comparing(it -> Objects.requireNonNull(it.decisionDue())))
+                .collect(Collectors.groupingBy(Contribution::currency, TreeMap::new, Collectors.toList()))
+                .values()
+                .stream()
+                .map(all -> Line.of(
+                        texts.money(
+                                all.stream().map(Contribution::amount).reduce(BigDecimal.ZERO, BigDecimal::add),
+                                all.getFirst().currency()),
+                        texts.get(
+                                "brief.applications",
+                                all.size(),
+                                texts.day(Objects.requireNonNull(all.getFirst().decisionDue())))))
+                .toList();
     }
 
     private List<Line> risks(Facts facts) {

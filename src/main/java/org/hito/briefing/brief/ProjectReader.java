@@ -139,6 +139,13 @@ class ProjectReader implements SubmissionReader {
                         texts.money(it.amount(), it.currency()),
                         Objects.toString(it.description(), ""),
                         texts.get("ContributionStatus." + it.status())));
+        each(project.applications())
+                .forEach(it -> values.addRow(
+                        texts.get("funding.applications"),
+                        it.contributor(),
+                        texts.money(it.amount(), it.currency()),
+                        it.description(),
+                        texts.day(it.decisionDue())));
         each(project.partners())
                 .forEach(
                         it -> values.addRow(texts.get("project.partners"), it.name(), Objects.toString(it.part(), "")));

@@ -10,6 +10,7 @@ import org.hito.creation.check.EnvironmentViability;
 import org.hito.creation.dossier.DossierView.Picture;
 import org.hito.creation.dossier.DossierView.Point;
 import org.hito.creation.map.ClusterMap;
+import org.hito.finance.contribution.PhaseContributions;
 import org.hito.form.FormField;
 import org.hito.form.FormSchema;
 import org.jspecify.annotations.Nullable;
@@ -49,7 +50,7 @@ class DossierCharts {
 
     private static @Nullable Picture money(FormSchema schema, JsonNode data) {
         Map<String, BigDecimal> sums = new LinkedHashMap<>();
-        for (JsonNode row : data.path("cash")) {
+        for (JsonNode row : PhaseContributions.pledgedCash(data)) {
             String source = schema.field("cash.source")
                     .map(it -> option(it, row.path("source").asString("")))
                     .orElse("");

@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.function.UnaryOperator;
 import org.hito.creation.phase.Registrations;
+import org.hito.finance.contribution.FormContributions;
 import org.hito.finance.contribution.PhaseContributions;
 import org.hito.form.FormDataValidator;
 import org.hito.organisation.register.Commitment;
@@ -86,7 +87,8 @@ class InitiativeDataImporter {
                         it.until()))
                 .toList();
         if (!commitments.isEmpty()) {
-            contributions.recordCommitments(initiative, commitments, form.decidedM1());
+            contributions.recordCommitments(
+                    initiative, commitments, form.decidedM1(), FormContributions.Effect.CORRECTION);
             saveAnswers(
                     initiative,
                     "record-commitments",
@@ -106,7 +108,7 @@ class InitiativeDataImporter {
                         it.purpose()))
                 .toList();
         if (!money.isEmpty()) {
-            contributions.recordResources(initiative, money);
+            contributions.recordResources(initiative, money, FormContributions.Effect.CORRECTION);
             saveAnswers(
                     initiative, "secure-resources", "cash", asRegistered(data.path("cash"), "contributor", registered));
         }

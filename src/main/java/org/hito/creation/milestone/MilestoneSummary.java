@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.hito.council.item.Item;
 import org.hito.creation.dossier.FrozenDossiers;
+import org.hito.finance.contribution.PhaseContributions;
 import org.hito.platform.Excerpts;
 import org.hito.platform.web.Amounts;
 import org.springframework.context.MessageSource;
@@ -48,8 +49,7 @@ class MilestoneSummary {
 
     private List<String> summary(JsonNode dossier) {
         Map<String, BigDecimal> cash = new TreeMap<>();
-        for (JsonNode row :
-                MilestoneItemTexts.entry(dossier, "secure-resources").path("cash")) {
+        for (JsonNode row : PhaseContributions.pledgedCash(MilestoneItemTexts.entry(dossier, "secure-resources"))) {
             cash.merge(
                     row.path("currency").asString("COP"),
                     row.path("amount").asDecimal(BigDecimal.ZERO),

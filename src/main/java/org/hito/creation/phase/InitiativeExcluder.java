@@ -14,6 +14,7 @@ import org.hito.initiative.Initiative;
 import org.hito.initiative.Initiatives;
 import org.hito.initiative.closure.InitiativeDependents;
 import org.hito.initiative.event.InitiativeAnnulled;
+import org.hito.initiative.event.MarkedAsTrial;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.stereotype.Component;
 
@@ -80,6 +81,7 @@ public class InitiativeExcluder {
     void markAsTrial(UUID initiative, String grounds) {
         auditLog.record(exclude(initiative, Exclusion.TRIAL, CreationAuditEvents.MARKED_AS_TRIAL, grounds)
                 .with("grounds", grounds));
+        transition.announce(new MarkedAsTrial(initiative));
     }
 
     /** Returns the audit entry, which the caller completes and records. */

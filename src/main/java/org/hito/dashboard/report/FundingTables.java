@@ -7,7 +7,7 @@ import java.math.RoundingMode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.stream.Collectors;
+import java.util.StringJoiner;
 import java.util.stream.Stream;
 import org.hito.dashboard.status.Health.Money;
 import org.hito.dashboard.timeline.Timeline;
@@ -84,15 +84,17 @@ public class FundingTables {
     }
 
     private String cashNote(List<PeriodCash> cash) {
-        return Stream.concat(
-                        Stream.of(text.get("funding.cash.note")),
-                        cash.stream()
-                                .filter(it -> it.refunded().signum() > 0)
-                                .map(it -> text.get(
-                                        it.projects() ? "funding.cash.refunded.projects" : "funding.cash.refunded",
-                                        text.format(it.refunded()),
-                                        it.currency())))
-                .collect(Collectors.joining(" "));
+        StringJoiner note = new StringJoiner(" ").add(text.get("funding.cash.note"));
+        for (PeriodCash it : cash) {
+            String funds = it.projects() ? ".projects" : "";
+            if (it.refunded().signum() > 0) {
+                note.add(text.get("funding.cash.refunded" + funds, text.format(it.refunded()), it.currency()));
+            }
+            if (it.settled() != null) {
+                note.add(text.get("funding.cash.settled" + funds, text.format(it.settled()), it.currency()));
+            }
+        }
+        return note.toString();
     }
 
     /** Leaves out the currencies whose figures are all zero. */

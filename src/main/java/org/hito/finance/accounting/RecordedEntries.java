@@ -76,7 +76,7 @@ class RecordedEntries {
     }
 
     private List<LedgerEntry> list(UUID initiative, boolean annulled) {
-        LedgerFilter filter = new LedgerFilter(null, null, null, null, null, null, annulled, null, null, null);
+        LedgerFilter filter = new LedgerFilter(null, null, null, null, null, null, annulled, null, null, null, null);
         return PageOf.all(after -> entries.page(initiative, filter, after, AccountingFileReader.MAX_ROWS))
                 .toList();
     }

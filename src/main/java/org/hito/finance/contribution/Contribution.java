@@ -26,6 +26,9 @@ import org.jspecify.annotations.Nullable;
  * @param spent its direct expenses
  * @param ended whether its project or its initiative has ended, so that nothing more is expected
  * @param toldBy the form in which it was entered
+ * @param application null unless it is or was an application
+ * @param decisionDue the day on which its funder decides; null unless it is an open or a refused application
+ * @param settledOn the day on which its remaining cash was returned or handed over at its initiative's closure, or null
  */
 public record Contribution(
         UUID id,
@@ -58,7 +61,16 @@ public record Contribution(
         boolean annulled,
         boolean ended,
         String toldBy,
-        Instant promisedAt) {
+        Instant promisedAt,
+        @Nullable Application application,
+        @Nullable LocalDate decisionDue,
+        @Nullable LocalDate settledOn) {
+
+    public enum Application {
+        OPEN,
+        AWARDED,
+        REFUSED
+    }
 
     /** The name under which pledges are corrected and annulled. */
     public static final String TYPE = "contribution";
@@ -74,6 +86,16 @@ public record Contribution(
 
     public boolean cash() {
         return inKind == null;
+    }
+
+    /** Whether it is an open or a refused application, and so no pledge. */
+    public boolean applied() {
+        return decisionDue != null;
+    }
+
+    /** Whether it is an application that its funder has awarded or refused. */
+    boolean decided() {
+        return application != null && application != Application.OPEN;
     }
 
     /** What counts as pledged: without write-offs and what an ended project never got, but with any excess that was received. */
@@ -94,8 +116,10 @@ public record Contribution(
 
     /** The part that was neither received nor written off, whether or not it is still expected. */
     public BigDecimal unreceived() {
-        return NormalisedNumbers.number(
-                amount.subtract(writtenOff).subtract(fulfilled()).max(BigDecimal.ZERO));
+        return applied()
+                ? BigDecimal.ZERO
+                : NormalisedNumbers.number(
+                        amount.subtract(writtenOff).subtract(fulfilled()).max(BigDecimal.ZERO));
     }
 
     /** The part that is still expected. */
@@ -131,10 +155,20 @@ public record Contribution(
         return due == null ? day : due;
     }
 
-    /** A withdrawn or annulled pledge accepts no command. */
+    /** Only a pledge accepts the commands that move money or change what is outstanding. */
     Permission standing(Permission team) {
+        return active(team).unless(applied(), () -> new StateConflict("problem.contribution-applied"));
+    }
+
+    /** A withdrawn or annulled contribution accepts no command. */
+    Permission active(Permission team) {
         return team.unless(annulled, () -> new StateConflict("problem.record-annulled"))
                 .unless(withdrawn, () -> new StateConflict("problem.contribution-withdrawn"));
+    }
+
+    /** The refusal to turn it into an application, because it has receipts or write-offs. */
+    StateConflict noApplication() {
+        return new StateConflict("problem.contribution-no-application", contributor, purpose);
     }
 
     public boolean open() {

@@ -21,7 +21,10 @@ final class ContributionAuditComparisons {
     private static final Map<String, PledgeChange.Kind> KINDS = Map.of(
             FinanceAuditEvents.CONTRIBUTION_CORRECTED, PledgeChange.Kind.CORRECTED,
             SharedAuditEvents.CONTRIBUTION_RESCHEDULED, PledgeChange.Kind.RESCHEDULED,
-            FinanceAuditEvents.CONTRIBUTION_WRITTEN_OFF, PledgeChange.Kind.WRITTEN_OFF);
+            FinanceAuditEvents.CONTRIBUTION_WRITTEN_OFF, PledgeChange.Kind.WRITTEN_OFF,
+            FinanceAuditEvents.CONTRIBUTION_AMENDED, PledgeChange.Kind.AMENDED,
+            FinanceAuditEvents.APPLICATION_AWARDED, PledgeChange.Kind.AWARDED,
+            FinanceAuditEvents.APPLICATION_REFUSED, PledgeChange.Kind.REFUSED);
 
     private ContributionAuditComparisons() {}
 
@@ -63,6 +66,9 @@ final class ContributionAuditComparisons {
                         "amountBefore",
                         "dueBefore",
                         "termsBefore",
+                        "purposeBefore",
+                        "signedBefore",
+                        "untilBefore",
                         "grounds",
                         "recordedAt",
                         Comparison.AUTHOR),
@@ -71,6 +77,7 @@ final class ContributionAuditComparisons {
                         SELECT x.id AS change, x.contribution, c.initiative, x.kind AS status, x.day AS "changedOn",
                           x.written_off AS "writtenOff", x.amount_before AS "amountBefore", x.due_before AS "dueBefore",
                           to_jsonb(x.fields)::text AS "changedTerms:json",
+                          x.purpose_before AS "purposeBefore", x.signed_before AS "signedBefore", x.until_before AS "untilBefore",
                           x.terms_before AS "termsBefore", x.grounds, x.at AS "recordedAt", x.person AS actor
                         FROM contribution_change x JOIN contribution c ON c.id = x.contribution
                         """),

@@ -33,7 +33,10 @@ class ContributionAuditWriter {
 
     /** @param received the receipts declared in the pledge's own form */
     void promised(Contribution it, List<Movement> received) {
-        auditLog.record(entryWithTerms(FinanceAuditEvents.CONTRIBUTION_RECORDED, it, received));
+        auditLog.record(entryWithTerms(
+                it.applied() ? FinanceAuditEvents.APPLICATION_RECORDED : FinanceAuditEvents.CONTRIBUTION_RECORDED,
+                it,
+                received));
     }
 
     void changed(Contribution before, Contribution after, List<Movement> received) {
@@ -95,12 +98,14 @@ class ContributionAuditWriter {
                         .with(ExpenseActions.AUDITED, Objects.toString(movement.action(), null));
     }
 
-    /** A person has corrected or rescheduled the pledge, or written off a part of it. */
     void edited(Contribution after, PledgeChange change, List<Movement> received) {
         AuditEntry entry = switch (change.kind()) {
             case CORRECTED -> entryWithTerms(FinanceAuditEvents.CONTRIBUTION_CORRECTED, after, received);
             case RESCHEDULED -> entryWithTerms(SharedAuditEvents.CONTRIBUTION_RESCHEDULED, after, received);
             case WRITTEN_OFF -> entry(FinanceAuditEvents.CONTRIBUTION_WRITTEN_OFF, after);
+            case AMENDED -> entryWithTerms(FinanceAuditEvents.CONTRIBUTION_AMENDED, after, received);
+            case AWARDED -> entryWithTerms(FinanceAuditEvents.APPLICATION_AWARDED, after, received);
+            case REFUSED -> entryWithTerms(FinanceAuditEvents.APPLICATION_REFUSED, after, received);
         };
         auditLog.record(entry.with("change", change.id().toString())
                 .with("changedOn", change.day().toString())
@@ -109,6 +114,9 @@ class ContributionAuditWriter {
                 .with("amountBefore", change.amountBefore())
                 .with("dueBefore", text(change.dueBefore()))
                 .with("termsBefore", change.termsBefore())
+                .with("purposeBefore", change.purposeBefore())
+                .with("signedBefore", change.signedBefore())
+                .with("untilBefore", text(change.untilBefore()))
                 .with("grounds", change.grounds())
                 .with("recordedAt", change.at().toString()));
     }
@@ -148,6 +156,8 @@ class ContributionAuditWriter {
         return entry(event, it)
                 .with("pledgedOn", text(it.pledgedOn()))
                 .with("firstDue", text(it.firstDue()))
+                .with("application", Objects.toString(it.application(), null))
+                .with("decisionDue", text(it.decisionDue()))
                 .with("contributionSource", it.source().name())
                 .with("inKind", it.inKind() == null ? null : it.inKind().name())
                 .with("quantity", inKindMeasure == null ? null : inKindMeasure.quantity())

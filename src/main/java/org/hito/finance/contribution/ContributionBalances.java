@@ -21,15 +21,21 @@ import org.springframework.stereotype.Component;
 @Component
 public class ContributionBalances {
 
-    /** @param shared the contribution's share of the expenses that were not recorded against a contribution */
-    public record Balance(BigDecimal shared, BigDecimal left) {}
+    /**
+     * @param shared the contribution's share of the expenses that were not recorded against a contribution
+     * @param settled what was returned or handed over at the closure of its initiative
+     */
+    public record Balance(BigDecimal shared, BigDecimal settled, BigDecimal left) {}
 
     /** The balances of some contributions. */
     public record Sheet(Map<UUID, BigDecimal> shares) {
 
         public Balance of(Contribution it) {
             BigDecimal shared = NormalisedNumbers.number(shares.getOrDefault(it.id(), BigDecimal.ZERO));
-            return new Balance(shared, NormalisedNumbers.number(it.unspent().subtract(shared)));
+            BigDecimal left = NormalisedNumbers.number(it.unspent().subtract(shared));
+            return it.settledOn() == null
+                    ? new Balance(shared, BigDecimal.ZERO, left)
+                    : new Balance(shared, left, BigDecimal.ZERO);
         }
     }
 

@@ -22,7 +22,7 @@ import org.springframework.stereotype.Component;
 @LocksInitiative(ContributionTable.INITIATIVE)
 public class ContributionList implements SubjectLoader<Contribution> {
 
-    /** Null components do not filter. Withdrawn contributions are listed only if that status is requested. */
+    /** Null components do not filter. Withdrawn contributions and applications are listed only if their status is requested. */
     public record Filter(
             @Nullable UUID initiative,
             @Nullable UUID project,

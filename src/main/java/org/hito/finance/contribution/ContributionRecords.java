@@ -45,6 +45,10 @@ class ContributionRecords implements RecordDeclaration {
     private static final String RECORDED = "recordedAt";
     /** The entries that hold all terms of a pledge. */
     private static final Set<String> TERMS = Set.of(
+            FinanceAuditEvents.CONTRIBUTION_AMENDED,
+            FinanceAuditEvents.APPLICATION_RECORDED,
+            FinanceAuditEvents.APPLICATION_AWARDED,
+            FinanceAuditEvents.APPLICATION_REFUSED,
             FinanceAuditEvents.CONTRIBUTION_RECORDED,
             FinanceAuditEvents.CONTRIBUTION_CHANGED,
             FinanceAuditEvents.CONTRIBUTION_CORRECTED,
@@ -78,6 +82,7 @@ class ContributionRecords implements RecordDeclaration {
             "signed",
             "pledgedOn",
             "project",
+            "decisionDue",
             "contributionSource",
             "inKind",
             "quantity",
@@ -145,6 +150,10 @@ class ContributionRecords implements RecordDeclaration {
                         .readableBy(TEAM)
                         .events(
                                 FinanceAuditEvents.CONTRIBUTION_CHANGED,
+                                FinanceAuditEvents.CONTRIBUTION_AMENDED,
+                                FinanceAuditEvents.APPLICATION_RECORDED,
+                                FinanceAuditEvents.APPLICATION_AWARDED,
+                                FinanceAuditEvents.APPLICATION_REFUSED,
                                 FinanceAuditEvents.CONTRIBUTION_DROPPED,
                                 SharedAuditEvents.CONTRIBUTION_RECEIPT_REFUSED,
                                 FinanceAuditEvents.CONTRIBUTION_RECEIVED,
@@ -211,10 +220,13 @@ class ContributionRecords implements RecordDeclaration {
 
     private static PublishedEvents contributionEvents() {
         return PublishedEvents.of("contribution", "/contributions/{contribution}", "contribution", "receipt", "expense")
-                .on("pledged", FinanceAuditEvents.CONTRIBUTION_RECORDED)
+                .on("pledged", FinanceAuditEvents.CONTRIBUTION_RECORDED, FinanceAuditEvents.APPLICATION_AWARDED)
+                .on("applied", FinanceAuditEvents.APPLICATION_RECORDED)
+                .on("refused", FinanceAuditEvents.APPLICATION_REFUSED)
                 .on(
                         "changed",
                         FinanceAuditEvents.CONTRIBUTION_CHANGED,
+                        FinanceAuditEvents.CONTRIBUTION_AMENDED,
                         FinanceAuditEvents.CONTRIBUTION_CORRECTED,
                         SharedAuditEvents.CONTRIBUTION_RESCHEDULED,
                         FinanceAuditEvents.CONTRIBUTION_WRITTEN_OFF,
@@ -250,12 +262,14 @@ class ContributionRecords implements RecordDeclaration {
                                         "promisedAt",
                                         "signed",
                                         "pledgedOn",
-                                        "firstDue"),
+                                        "firstDue",
+                                        "application",
+                                        "decisionDue"),
                                 LAST,
                                 of("""
                                         SELECT id AS contribution, initiative, amount, currency, purpose, due, valid_from AS "from", until,
                                           promised_at AS "promisedAt", signed,
-                                          pledged_on AS "pledgedOn", first_due AS "firstDue"
+                                          pledged_on AS "pledgedOn", first_due AS "firstDue", application, decision_due AS "decisionDue"
                                         FROM contribution
                                         """))
                         .since("due", "from", "until", "promisedAt", "signed", "pledgedOn", "firstDue"),
@@ -273,6 +287,7 @@ class ContributionRecords implements RecordDeclaration {
                         Set.of(
                                 FinanceAuditEvents.CONTRIBUTION_RECORDED,
                                 FinanceAuditEvents.CONTRIBUTION_WITHDRAWN,
+                                FinanceAuditEvents.APPLICATION_RECORDED,
                                 FinanceAuditEvents.CONTRIBUTION_DROPPED),
                         List.of(ID),
                         List.of(STATUS),
@@ -301,6 +316,8 @@ class ContributionRecords implements RecordDeclaration {
                                         FinanceAuditEvents.CONTRIBUTION_RECORDED,
                                         FinanceAuditEvents.CONTRIBUTION_CHANGED,
                                         FinanceAuditEvents.CONTRIBUTION_RECEIVED,
+                                        FinanceAuditEvents.CONTRIBUTION_AMENDED,
+                                        FinanceAuditEvents.APPLICATION_RECORDED,
                                         SharedAuditEvents.CONTRIBUTION_SPENT,
                                         FinanceAuditEvents.CONTRIBUTION_REFUNDED,
                                         SharedAuditEvents.CONTRIBUTION_MOVEMENT_ANNULLED),

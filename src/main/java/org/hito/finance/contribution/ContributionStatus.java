@@ -9,5 +9,9 @@ public enum ContributionStatus {
     SIGNED,
     RECEIVED,
     SPENT,
-    WITHDRAWN
+    WITHDRAWN,
+    /** Only applied for. It is no pledge until it is awarded. */
+    APPLIED,
+    /** An application that its funder has turned down. */
+    REFUSED
 }

@@ -1,5 +1,6 @@
 package org.hito.finance.contribution;
 
+import java.math.BigDecimal;
 import java.sql.Timestamp;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -12,7 +13,9 @@ import java.util.Set;
 import java.util.UUID;
 import org.hito.annulment.Annulments;
 import org.hito.audit.AuditStream;
+import org.hito.initiative.Exclusion;
 import org.hito.initiative.InitiativeAccess;
+import org.hito.initiative.closure.ClosureOutcomes;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.RequestCache;
 import org.hito.platform.Rows;
@@ -40,23 +43,30 @@ class ContributionTable {
 
     static final String ENDED = ENDED_AT + " IS NOT NULL";
 
+    static final String SETTLED_AT = ClosureOutcomes.cashSettledAt("it.id");
+
     private static final String SELECT = """
             SELECT * FROM (
               SELECT *, valid_from AS "from", quantity AS measure_quantity, unit AS measure_unit, valuation AS measure_valuation,
-                coalesce(pledged_on, (promised_at AT TIME ZONE '%s')::date) AS day, withdrawn_at IS NOT NULL AS withdrawn,
-                %s AS ended
+                coalesce(pledged_on, (promised_at AT TIME ZONE '%1$s')::date) AS day, withdrawn_at IS NOT NULL AS withdrawn,
+                %2$s AS ended, (%3$s AT TIME ZONE '%1$s')::date AS settled_on
               FROM contribution_entered it) it
             """;
 
     private static final String UNTIL = """
             SELECT it.id, it.initiative, it.project, it.organisation, it.contributor, it.contributor_kind, it.source, it.in_kind,
-              it.quantity AS measure_quantity, it.unit AS measure_unit, it.valuation AS measure_valuation, it.amount, it.currency,
-              it.signed, d.due, nullif(it.first_due, d.due) AS first_due, it.valid_from AS "from", it.until, it.pledged_on, d.day,
-              it.purpose, it.evidence, m.received, m.refunded, m.additional, m.spent, w.written_off, false AS withdrawn, false AS annulled,
-              it.told_by, it.promised_at, ((%s) AT TIME ZONE :zone)::date <= :day IS TRUE AS ended,
-              CASE WHEN m.received + m.refunded - m.additional >= it.amount - w.written_off THEN 'RECEIVED'
-                WHEN it.signed THEN 'SIGNED' ELSE 'PROMISED' END AS status
+              it.quantity AS measure_quantity, it.unit AS measure_unit, it.valuation AS measure_valuation, t.amount, it.currency,
+              t.signed, d.due, nullif(it.first_due, d.due) AS first_due, it.valid_from AS "from", t.until, it.pledged_on, d.day,
+              t.purpose, it.evidence, m.received, m.refunded, m.additional, m.spent, w.written_off, false AS withdrawn, false AS annulled,
+              it.told_by, it.promised_at, ((%1$s) AT TIME ZONE :zone)::date <= :day IS TRUE AS ended, it.application, it.decision_due,
+              CASE WHEN d.settled_on <= :day THEN d.settled_on END AS settled_on,
+              CASE WHEN m.received + m.refunded - m.additional >= t.amount - w.written_off THEN 'RECEIVED'
+                WHEN t.signed THEN 'SIGNED' ELSE 'PROMISED' END AS status
             FROM contribution_now it
+            CROSS JOIN LATERAL (
+              SELECT number, amount_before AS amount, purpose_before AS purpose, signed_before AS signed, until_before AS until
+              FROM contribution_amendment WHERE contribution = it.id AND day > :day
+              UNION ALL SELECT NULL, it.amount, it.purpose, it.signed, it.until ORDER BY number LIMIT 1) t
             CROSS JOIN LATERAL (
               SELECT count(*) AS entries, coalesce(sum(amount) FILTER (WHERE kind = 'RECEIVED'), 0) AS received,
                 coalesce(-sum(amount) FILTER (WHERE amount < 0), 0) AS refunded,
@@ -67,9 +77,10 @@ class ContributionTable {
               SELECT coalesce(sum(written_off), 0) AS written_off FROM contribution_write_off WHERE contribution = it.id AND day <= :day) w
             CROSS JOIN LATERAL (
               SELECT coalesce(it.pledged_on, (it.promised_at AT TIME ZONE :zone)::date) AS day,
-                coalesce((SELECT due_before FROM contribution_change c
-                  WHERE c.contribution = it.id AND c.kind = 'RESCHEDULED' AND c.day > :day ORDER BY c.number LIMIT 1), it.due) AS due) d
-            WHERE it.initiative = ANY (:initiatives) AND (d.day <= :day OR d.due <= :day OR m.entries > 0)
+                (%2$s AT TIME ZONE :zone)::date AS settled_on,
+                coalesce((SELECT due_before FROM contribution_change c WHERE c.contribution = it.id
+                  AND c.kind IN ('RESCHEDULED', 'AMENDED') AND c.day > :day ORDER BY c.number LIMIT 1), it.due) AS due) d
+            WHERE it.initiative = ANY (:initiatives) AND (d.day <= :day OR m.entries > 0)
               AND (it.withdrawn_at IS NULL OR (it.withdrawn_at AT TIME ZONE :zone)::date > :day)
             ORDER BY lower(it.contributor COLLATE "es-x-icu"), it.promised_at, it.id
             """;
@@ -95,7 +106,7 @@ class ContributionTable {
     }
 
     private String select() {
-        return SELECT.formatted(calendar.zone().getId(), ENDED);
+        return SELECT.formatted(calendar.zone().getId(), ENDED, SETTLED_AT);
     }
 
     /** Also finds one that is withdrawn or annulled. */
@@ -113,18 +124,23 @@ class ContributionTable {
         return find(id);
     }
 
-    /** Returns the active contributions to an initiative and its projects, sorted by contributor. */
+    /** Returns the active pledges to an initiative and its projects, sorted by contributor. */
     List<Contribution> of(UUID initiative) {
-        return active("initiative = ?", initiative);
+        return pledges("initiative = ?", initiative);
+    }
+
+    /** Its open and refused applications, including those of its projects. */
+    List<Contribution> applications(UUID initiative) {
+        return active("initiative = ? AND decision_due IS NOT NULL", initiative);
     }
 
     List<Contribution> ofAll(Collection<UUID> initiatives) {
-        return active("initiative = ANY (CAST((SELECT ?) AS uuid[]))", (Object) initiatives.toArray(UUID[]::new));
+        return pledges("initiative = ANY (CAST((SELECT ?) AS uuid[]))", (Object) initiatives.toArray(UUID[]::new));
     }
 
     /** The contributions as they stood at the end of a day, by the days on which things happened. */
     List<Contribution> until(Collection<UUID> initiatives, LocalDate day) {
-        return jdbc.sql(UNTIL.formatted(ENDED_AT))
+        return jdbc.sql(UNTIL.formatted(ENDED_AT, SETTLED_AT))
                 .param("initiatives", initiatives.toArray(UUID[]::new))
                 .param("day", day)
                 .param("zone", calendar.zone().getId())
@@ -133,7 +149,7 @@ class ContributionTable {
     }
 
     List<Contribution> all(Collection<UUID> ids) {
-        return active("id = ANY (?)", (Object) ids.toArray(UUID[]::new));
+        return pledges("id = ANY (?)", (Object) ids.toArray(UUID[]::new));
     }
 
     /** All that these forms have entered, oldest first, including the withdrawn and annulled ones. */
@@ -158,14 +174,18 @@ class ContributionTable {
                 .set();
     }
 
+    /** Its pledges and its applications. */
     List<Contribution> ofProject(UUID project) {
         return RequestCache.read(new OfProject(project), () -> active("project = ?", project));
     }
 
     private record OfProject(UUID id) {}
 
+    /** Its pledges, without those of trials. */
     List<Contribution> ofOrganisation(UUID organisation) {
-        return RequestCache.read(new OfOrganisation(organisation), () -> active("organisation = ?", organisation));
+        return RequestCache.read(
+                new OfOrganisation(organisation),
+                () -> pledges("organisation = ? AND " + Exclusion.reported("initiative"), organisation));
     }
 
     private record OfOrganisation(UUID id) {}
@@ -174,6 +194,10 @@ class ContributionTable {
     List<Contribution> enteredInForm(UUID initiative, @Nullable UUID project, String form) {
         return active(
                 "initiative = ? AND project IS NOT DISTINCT FROM ?::uuid AND told_by = ?", initiative, project, form);
+    }
+
+    private List<Contribution> pledges(String which, Object param) {
+        return active("decision_due IS NULL AND " + which, param);
     }
 
     private List<Contribution> active(String which, @Nullable Object... params) {
@@ -186,7 +210,7 @@ class ContributionTable {
 
     /**
      * Returns a page plus one row, newest first, from the initiatives that the current user works in or audits. Includes
-     * withdrawn contributions only if requested.
+     * withdrawn contributions and applications only if requested.
      */
     List<Contribution> page(Filter filter, @Nullable Instant before, @Nullable UUID beforeId, int rows) {
         String which = " WHERE (SELECT " + InitiativeAccess.SEEN + " FROM initiative_view i WHERE i.id = initiative)"
@@ -195,7 +219,8 @@ class ContributionTable {
                 + (filter.organisation() == null ? "" : " AND organisation = :organisation")
                 + (filter.source() == null ? "" : " AND source = :source")
                 + (filter.status() == null
-                        ? " AND withdrawn_at IS NULL AND " + Annulments.notAnnulled(Contribution.TYPE, "it.id")
+                        ? " AND withdrawn_at IS NULL AND decision_due IS NULL AND "
+                                + Annulments.notAnnulled(Contribution.TYPE, "it.id")
                         : " AND status = :status")
                 + (before == null ? "" : " AND (promised_at, id) < (:before, :beforeId)")
                 + " ORDER BY promised_at DESC, id DESC LIMIT :rows";
@@ -224,23 +249,42 @@ class ContributionTable {
         values.add(form);
         values.add(Timestamp.from(now));
         values.add(pledgeTerms.pledgedOn());
+        values.add(pledgeTerms.applied() ? Contribution.Application.OPEN.name() : null);
         jdbc.sql("""
                         INSERT INTO contribution (id, initiative, project, organisation, source, in_kind, quantity, unit, valuation, amount,
-                          currency, signed, due, valid_from, until, purpose, evidence, told_by, promised_at, pledged_on)
-                        VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)
+                          currency, signed, due, valid_from, until, purpose, evidence, decision_due, told_by, promised_at, pledged_on, application)
+                        VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)
                         """).params(values).update();
     }
 
+    /** Another day of decision opens a refused application again. */
     void change(UUID id, PledgeTerms pledgeTerms) {
         List<@Nullable Object> values = columnValues(pledgeTerms);
         values.add(pledgeTerms.due());
+        values.add(pledgeTerms.decisionDue());
+        values.add(pledgeTerms.applied());
         values.add(id);
         jdbc.sql("""
                         UPDATE contribution SET organisation = ?, source = ?, in_kind = ?, quantity = ?, unit = ?, valuation = ?, amount = ?,
-                          currency = ?, signed = ?, due = ?, valid_from = ?, until = ?, purpose = ?, evidence = ?,
-                          first_due = nullif(first_due, ?::date)
+                          currency = ?, signed = ?, due = ?, valid_from = ?, until = ?, purpose = ?, evidence = ?, decision_due = ?,
+                          first_due = nullif(first_due, ?::date),
+                          application = CASE WHEN decision_due = ?::date THEN application WHEN ? THEN 'OPEN'
+                            WHEN application = 'AWARDED' THEN application END
                         WHERE id = ?
                         """).params(values).update();
+    }
+
+    void award(UUID id, LocalDate day, BigDecimal amount, @Nullable LocalDate due) {
+        jdbc.sql("""
+                        UPDATE contribution SET application = 'AWARDED', decision_due = NULL, pledged_on = ?, amount = ?, due = ?, first_due = NULL
+                        WHERE id = ?
+                        """).params(day, amount).param(due).param(id).update();
+    }
+
+    void refuse(UUID id) {
+        jdbc.sql("UPDATE contribution SET application = 'REFUSED' WHERE id = ?")
+                .param(id)
+                .update();
     }
 
     void moveToForm(UUID id, String form) {
@@ -285,6 +329,7 @@ class ContributionTable {
         facts.add(it.until());
         facts.add(it.purpose());
         facts.add(it.evidence().toArray(String[]::new));
+        facts.add(it.decisionDue());
         return facts;
     }
 

@@ -39,7 +39,7 @@ class EntryForm {
 
     TaskForms.PreparedForm of(LedgerEntry it) {
         boolean shared = it.contribution() == null;
-        BigDecimal pesos = it.takesPesoValue() ? pesoValues.of(it.id()).orElse(null) : null;
+        BigDecimal pesos = it.pesoValue();
         ObjectNode data = json.createObjectNode()
                 .put(PesoValues.FIELD, pesos)
                 .put(dayKey(it), it.day().toString())

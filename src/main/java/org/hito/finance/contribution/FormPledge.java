@@ -21,6 +21,11 @@ record FormPledge(PledgeTerms terms, @Nullable Contribution stored) {
         return stored != null && stored.hasReceipts();
     }
 
+    /** Whether it is an application or was one. */
+    boolean isApplication() {
+        return terms.applied() || (stored != null && stored.application() != null);
+    }
+
     boolean isStoredAs(Contribution contribution) {
         return stored != null && stored.id().equals(contribution.id());
     }

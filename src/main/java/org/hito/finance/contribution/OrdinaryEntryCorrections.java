@@ -68,7 +68,7 @@ class OrdinaryEntryCorrections {
     private final MovementWarnings warnings;
     private final ProjectExpenses expenses;
     private final FundedProjectLookup projects;
-    private final PesoValues pesoValues;
+
     private final PlausibilityWarnings plausibility;
 
     OrdinaryEntryCorrections(
@@ -80,7 +80,6 @@ class OrdinaryEntryCorrections {
             MovementWarnings warnings,
             ProjectExpenses expenses,
             FundedProjectLookup projects,
-            PesoValues pesoValues,
             PlausibilityWarnings plausibility) {
         this.contributions = contributions;
         this.validator = validator;
@@ -90,7 +89,7 @@ class OrdinaryEntryCorrections {
         this.warnings = warnings;
         this.expenses = expenses;
         this.projects = projects;
-        this.pesoValues = pesoValues;
+
         this.plausibility = plausibility;
     }
 
@@ -135,7 +134,7 @@ class OrdinaryEntryCorrections {
         BigDecimal before = entry.amount();
         if (entry.takesPesoValue()) {
             int growth = values.amount().compareTo(entry.amount());
-            BigDecimal stored = pesoValues.of(entry.id()).orElse(null);
+            BigDecimal stored = entry.pesoValue();
             if (values.pesoValue() == null) {
                 input.reject(
                         growth > 0 || stored != null

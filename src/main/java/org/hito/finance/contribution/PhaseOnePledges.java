@@ -63,10 +63,10 @@ class PhaseOnePledges {
                 it.description());
     }
 
-    /** The pledges that count, without those that were written off entirely. */
+    /** The pledges that count, without those that were written off entirely or turned out to be applications. */
     List<FormPledge> counting(UUID initiative) {
         return table.enteredInForm(initiative, null, OF_PHASE_ONE).stream()
-                .filter(it -> it.status() != ContributionStatus.WITHDRAWN)
+                .filter(it -> it.status() != ContributionStatus.WITHDRAWN && !it.applied())
                 .map(it -> new FormPledge(lessWriteOffs(it), it))
                 .toList();
     }

@@ -9,11 +9,12 @@ import org.hito.organisation.register.NormalisedNumbers;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A correction, rescheduling or write-off of a pledge.
+ * A change of a pledge, or the decision on an application.
  *
  * @param writtenOff zero unless it is a write-off
  * @param fields the keys, in the form {@code record-contribution}, of the terms that it changed
  * @param termsBefore see {@link PledgeTerms#terms}
+ * @param purposeBefore null unless it is an amendment, as are {@code signedBefore} and {@code untilBefore}
  */
 public record PledgeChange(
         UUID id,
@@ -25,6 +26,9 @@ public record PledgeChange(
         BigDecimal amountBefore,
         @Nullable LocalDate dueBefore,
         String termsBefore,
+        @Nullable String purposeBefore,
+        @Nullable Boolean signedBefore,
+        @Nullable LocalDate untilBefore,
         String grounds,
         UUID person,
         Instant at,
@@ -36,7 +40,11 @@ public record PledgeChange(
     public enum Kind {
         CORRECTED,
         RESCHEDULED,
-        WRITTEN_OFF
+        WRITTEN_OFF,
+        /** A form gave the pledge other terms, which count from that day. */
+        AMENDED,
+        AWARDED,
+        REFUSED
     }
 
     public PledgeChange {

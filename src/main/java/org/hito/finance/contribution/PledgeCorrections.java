@@ -126,7 +126,7 @@ class PledgeCorrections implements Correctable<Contribution> {
 
     @Override
     public Permission correctionPermission(Contribution pledge) {
-        return pledge.standing(Permission.granted());
+        return pledge.active(Permission.granted());
     }
 
     @Override
@@ -135,6 +135,9 @@ class PledgeCorrections implements Correctable<Contribution> {
                         pledge.initiative(),
                         FinanceAuditEvents.CONTRIBUTION_CORRECTED,
                         SharedAuditEvents.CONTRIBUTION_RESCHEDULED,
+                        FinanceAuditEvents.CONTRIBUTION_AMENDED,
+                        FinanceAuditEvents.APPLICATION_AWARDED,
+                        FinanceAuditEvents.APPLICATION_REFUSED,
                         FinanceAuditEvents.CONTRIBUTION_WRITTEN_OFF)
                 .about(pledge.id());
     }
@@ -171,8 +174,13 @@ class PledgeCorrections implements Correctable<Contribution> {
         LocalDate pledgedOn = typed.pledgedOn() == null && before.pledgedOn() != null
                 ? calendar.dayOf(before.promisedAt())
                 : typed.pledgedOn();
-        PledgeTerms terms =
-                typed.by(organisation).usable(before.from(), before.until()).on(pledgedOn);
+        // A chamber's copy of the form may not ask about applications.
+        LocalDate decisionDue =
+                input.form().schema().field("applied").isPresent() ? typed.decisionDue() : before.decisionDue();
+        PledgeTerms terms = typed.by(organisation)
+                .usable(before.from(), before.until())
+                .on(pledgedOn)
+                .appliedFor(decisionDue);
         if (terms.equals(PledgeTerms.of(before))) {
             throw StateConflict.harmless("problem.record-unchanged");
         }
@@ -199,6 +207,9 @@ class PledgeCorrections implements Correctable<Contribution> {
     }
 
     private void check(Contribution before, PledgeTerms terms) {
+        if (terms.applied() && (before.hasReceipts() || before.writtenOff().signum() > 0)) {
+            throw before.noApplication();
+        }
         if (!terms.currency().equals(before.currency())) {
             refuse("problem.contribution-currency", before, it -> true);
         }

@@ -1,12 +1,14 @@
 package org.hito.finance.contribution;
 
 import java.math.BigDecimal;
+import java.time.LocalDate;
 import java.util.List;
+import org.hito.platform.CommunityCalendar;
 import org.hito.platform.Permission;
 import org.hito.platform.StateConflict;
 import org.springframework.stereotype.Component;
 
-/** Stores a correction, rescheduling or write-off of a pledge with its audit entry. The caller holds the pledge's lock. */
+/** Stores a change of a contribution with its audit entry. The caller holds the pledge's lock. */
 @Component
 class PledgeEdits {
 
@@ -15,26 +17,43 @@ class PledgeEdits {
     private final MovementTable movements;
     private final FundedProjectLookup projects;
     private final ContributionAuditWriter auditLog;
+    private final CommunityCalendar calendar;
 
     PledgeEdits(
             Contributions contributions,
             PledgeChanges changes,
             MovementTable movements,
             FundedProjectLookup projects,
-            ContributionAuditWriter auditLog) {
+            ContributionAuditWriter auditLog,
+            CommunityCalendar calendar) {
         this.contributions = contributions;
         this.changes = changes;
         this.movements = movements;
         this.projects = projects;
         this.auditLog = auditLog;
+        this.calendar = calendar;
     }
 
     /** Call it after the contribution's own row has been changed. Returns the contribution as it is now. */
     Contribution record(Contribution before, PledgeChange.Kind kind, BigDecimal writtenOff, String grounds) {
+        PledgeChange change = add(before, kind, calendar.today(), writtenOff, grounds);
+        return log(keepingFirm(before), change);
+    }
+
+    /** The same for an amendment, an award or a refusal. The gate that follows a form checks for a firm's contribution itself. */
+    Contribution record(Contribution before, PledgeChange.Kind kind, LocalDate day, String grounds) {
+        PledgeChange change = add(before, kind, day, BigDecimal.ZERO, grounds);
+        return log(contributions.get(before.id()), change);
+    }
+
+    private PledgeChange add(
+            Contribution before, PledgeChange.Kind kind, LocalDate day, BigDecimal writtenOff, String grounds) {
         List<String> fields = PledgeTerms.of(before).differences(PledgeTerms.of(contributions.get(before.id())));
-        PledgeChange change = changes.add(before, kind, writtenOff, fields, grounds);
-        Contribution after = keepingFirm(before);
-        auditLog.edited(after, change, movements.byForm(before.id()));
+        return changes.add(before, kind, day, writtenOff, fields, grounds);
+    }
+
+    private Contribution log(Contribution after, PledgeChange change) {
+        auditLog.edited(after, change, movements.byForm(after.id()));
         return after;
     }
 

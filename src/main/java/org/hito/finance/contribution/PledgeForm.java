@@ -73,6 +73,8 @@ class PledgeForm {
                 it.purpose(),
                 it.evidence(),
                 it.pledgedOn(),
+                it.applied(),
+                it.decisionDue(),
                 null));
         FormPrefill prefill = new FormPrefill(
                 data.removeNulls(), Map.of("initiatives", List.of(initiative), "projects", List.of(project)));

@@ -9,7 +9,7 @@ import org.hito.platform.web.Amounts;
 import org.springframework.context.support.DefaultMessageSourceResolvable;
 import org.springframework.stereotype.Component;
 
-/** Asks the user when a row of phase III replaces a pledge in a way that they may not expect. */
+/** Asks the user when the rows of a form change or replace a pledge in a way that they may not expect. */
 @Component
 class PledgeReplacementWarnings {
 
@@ -79,6 +79,28 @@ class PledgeReplacementWarnings {
                     "SOURCE_ROW_REMOVED",
                     organisations.name(terms.organisation()),
                     new DefaultMessageSourceResolvable("list.source.pledges"));
+        }
+    }
+
+    void checkLowered(Contribution before, Contribution after) {
+        if (after.amount().compareTo(before.amount().min(after.fulfilled())) < 0) {
+            warnings.raise(
+                    "BELOW_RECEIPTS",
+                    after.contributor(),
+                    after.purpose(),
+                    amounts.of(after.amount(), after.currency()),
+                    amounts.of(after.fulfilled(), after.currency()));
+        }
+    }
+
+    /** A pledge with receipts or an award stays when its row is removed. */
+    void checkKept(Contribution unlisted) {
+        if (unlisted.outstanding().signum() > 0) {
+            warnings.raise(
+                    "PLEDGE_KEPT",
+                    unlisted.contributor(),
+                    unlisted.purpose(),
+                    amounts.of(unlisted.outstanding(), unlisted.currency()));
         }
     }
 

@@ -10,10 +10,13 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.BiPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.hito.finance.contribution.Contributions.Unmatched;
+import org.hito.finance.contribution.FormContributions.Effect;
+import org.hito.finance.contribution.FormContributions.Unmatched;
 import org.hito.finance.contribution.PledgeMatcher.Match;
+import org.hito.platform.CommunityCalendar;
 import org.hito.workflow.task.answer.FormEntries;
 import org.springframework.stereotype.Component;
 
@@ -22,7 +25,7 @@ import org.springframework.stereotype.Component;
  *
  * <p>A pledge without receipts is dropped when it is replaced, and recorded anew when it is restored, so that the statements of
  * earlier periods stay as they were. A contribution with receipts is never dropped. It passes to the other form and takes its
- * terms.
+ * terms from that day on.
  */
 @Component
 class PledgeReplacements {
@@ -34,45 +37,51 @@ class PledgeReplacements {
             (pledge, row) -> pledge.isSameCash(row) && !(pledge.hasReceipts() && row.hasReceipts()));
 
     private final Contributions contributions;
+    private final FormContributions listed;
     private final ContributionTable table;
     private final PhaseOnePledges phaseOne;
     private final PledgeReplacementWarnings warnings;
     private final FormEntries entries;
+    private final CommunityCalendar calendar;
 
     PledgeReplacements(
             Contributions contributions,
+            FormContributions listed,
             ContributionTable table,
             PhaseOnePledges phaseOne,
             PledgeReplacementWarnings warnings,
-            FormEntries entries) {
+            FormEntries entries,
+            CommunityCalendar calendar) {
         this.contributions = contributions;
+        this.listed = listed;
         this.table = table;
         this.phaseOne = phaseOne;
         this.warnings = warnings;
         this.entries = entries;
+        this.calendar = calendar;
     }
 
-    void syncPhaseOne(UUID initiative, Collection<PledgeTerms> submitted) {
+    void syncPhaseOne(UUID initiative, Collection<PledgeTerms> submitted, Effect effect) {
         List<FormPledge> rows = storedRows(initiative);
         if (rows.isEmpty()) {
-            contributions.syncWithForm(initiative, null, OF_PHASE_ONE, submitted);
+            listed.sync(initiative, null, OF_PHASE_ONE, submitted, effect);
             return;
         }
-        Unmatched unmatched = contributions.updateListed(initiative, null, OF_PHASE_ONE, submitted);
-        contributions.dropUnused(unmatched.stored());
+        Unmatched unmatched = listed.updateListed(initiative, null, OF_PHASE_ONE, submitted, effect);
+        listed.dropUnused(unmatched.stored());
         List<FormPledge> absent =
                 unmatched.rows().stream().map(FormPledge::notStored).toList();
         CarriedPledges carried = CarriedPledges.stored(entries, initiative);
-        new Reconciliation(initiative, absent, rows, List.of())
-                .run(MATCHER.match(absent, rows, carried::connects), carried);
+        new Reconciliation(initiative, absent, rows, List.of()).run(match(absent, rows, carried), carried);
     }
 
     /** @param purposesById those of the cash rows, by the id of each row that has one */
-    void syncPhaseThree(UUID initiative, Collection<PledgeTerms> submitted, Map<String, String> purposesById) {
+    void syncPhaseThree(
+            UUID initiative, Collection<PledgeTerms> submitted, Map<String, String> purposesById, Effect effect) {
         List<FormPledge> replaced = new ArrayList<>(phaseOne.replaced(initiative));
         List<Match<FormPledge>> before = storedMatches(initiative, replaced);
         removeRecordedAgain(initiative, replaced, before);
-        Unmatched unmatched = contributions.updateListed(initiative, null, OF_PHASE_THREE, submitted);
+        Unmatched unmatched = listed.updateListed(initiative, null, OF_PHASE_THREE, submitted, effect);
         List<FormPledge> rows = Stream.concat(
                         storedRows(initiative).stream()
                                 .filter(row -> unmatched.stored().stream().noneMatch(row::isStoredAs)),
@@ -111,7 +120,7 @@ class PledgeReplacements {
                 Stream.concat(dropped.stream(), paid.stream()).toList(),
                 Stream.concat(
                                 rows.stream(),
-                                contributions.endedByUsers(initiative, null, OF_PHASE_THREE).stream()
+                                listed.endedByUsers(initiative, null, OF_PHASE_THREE).stream()
                                         .map(FormPledge::of))
                         .toList(),
                 CarriedPledges.stored(entries, initiative)::connects);
@@ -143,7 +152,17 @@ class PledgeReplacements {
     private List<Match<FormPledge>> storedMatches(UUID initiative, List<FormPledge> replaced) {
         return replaced.isEmpty()
                 ? List.of()
-                : MATCHER.match(replaced, storedRows(initiative), CarriedPledges.stored(entries, initiative)::connects);
+                : match(replaced, storedRows(initiative), CarriedPledges.stored(entries, initiative));
+    }
+
+    /** An application is other money than a pledge, also after its award, unless its row repeats that pledge. */
+    private static List<Match<FormPledge>> match(
+            List<FormPledge> pledges, List<FormPledge> rows, CarriedPledges carried) {
+        BiPredicate<FormPledge, FormPledge> fits = MATCHER.fits()
+                .and((pledge, row) -> !row.isApplication()
+                        || carried.connects(pledge, row)
+                        || pledge.terms().purpose().equals(row.terms().purpose()));
+        return new PledgeMatcher<>(MATCHER.purpose(), MATCHER.amount(), fits).match(pledges, rows, carried::connects);
     }
 
     private List<FormPledge> storedRows(UUID initiative) {
@@ -178,9 +197,9 @@ class PledgeReplacements {
 
         /** @param before what replaced the absent pledges until now */
         void run(List<Match<FormPledge>> before, CarriedPledges carried) {
-            before.stream().filter(it -> contributions.isUsed(stored(it.row()))).forEach(this::keepReceipts);
-            List<Match<FormPledge>> matches = MATCHER.match(pledges, rows, carried::connects);
-            List<Contribution> ended = contributions.endedByUsers(initiative, null, OF_PHASE_ONE);
+            before.stream().filter(it -> listed.isUsed(stored(it.row()))).forEach(this::keepReceipts);
+            List<Match<FormPledge>> matches = match(pledges, rows, carried);
+            List<Contribution> ended = listed.endedByUsers(initiative, null, OF_PHASE_ONE);
             warnings.check(pledges, rows, matches, carried);
             rows.stream()
                     .filter(row -> row.stored() == null
@@ -194,13 +213,23 @@ class PledgeReplacements {
             }
             rows.stream()
                     .filter(it -> it.stored() == null)
-                    .forEach(it -> contributions.pledge(initiative, null, OF_PHASE_THREE, it.terms()));
-            contributions.dropUnused(unlisted);
+                    .forEach(it -> contributions.pledge(initiative, null, OF_PHASE_THREE, dated(it, matches)));
+            listed.dropUnused(unlisted);
             matches.stream()
-                    .map(Match::pledge)
-                    .filter(it -> it.stored() != null && !it.hasReceipts())
-                    .forEach(it -> contributions.drop(stored(it)));
+                    .filter(it -> it.pledge().stored() != null && !it.pledge().hasReceipts())
+                    .forEach(it -> listed.drop(
+                            stored(it.pledge()),
+                            it.row().stored() == null ? dated(it.row(), matches).pledgedOn() : null));
             pledges.forEach(this::restore);
+        }
+
+        /** A new row replaces a pledge from today on, unless its money arrived earlier or both are entered today, as in an import. */
+        private PledgeTerms dated(FormPledge row, List<Match<FormPledge>> matches) {
+            boolean replaces = matches.stream()
+                    .filter(it -> it.row().equals(row))
+                    .map(it -> it.pledge().stored())
+                    .anyMatch(it -> it == null || calendar.past(calendar.dayOf(it.promisedAt())));
+            return replaces && !row.terms().received() ? row.terms().on(null) : row.terms();
         }
 
         /** A row with receipts keeps its pledge. If the row is gone, the pledge gets the receipts. */
@@ -216,17 +245,19 @@ class PledgeReplacements {
         private void takeOver(Contribution paid, FormPledge row) {
             rows.remove(row);
             if (row.stored() != null) {
-                contributions.drop(stored(row));
+                listed.drop(stored(row), null);
             }
-            contributions.handOver(paid, OF_PHASE_THREE, row.terms());
+            listed.handOver(paid, OF_PHASE_THREE, row.terms());
         }
 
         private void restore(FormPledge pledge) {
             Contribution stored = pledge.stored();
             if (stored == null) {
-                contributions.pledge(initiative, null, OF_PHASE_ONE, pledge.terms());
+                // Its earlier contribution covers the time until it was replaced.
+                contributions.pledge(
+                        initiative, null, OF_PHASE_ONE, pledge.terms().on(null));
             } else if (stored.toldBy().equals(OF_PHASE_THREE)) {
-                contributions.handOver(stored, OF_PHASE_ONE, pledge.terms());
+                listed.handOver(stored, OF_PHASE_ONE, pledge.terms());
             }
         }
     }

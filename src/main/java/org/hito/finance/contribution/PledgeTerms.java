@@ -22,13 +22,14 @@ import org.jspecify.annotations.Nullable;
  * @param inKind null for cash
  * @param measure null for cash
  * @param amount in the currency; for a contribution in kind, its value
- * @param told PROMISED, SIGNED, or RECEIVED if the form declares it as already received
+ * @param told APPLIED, PROMISED, SIGNED, or RECEIVED if the form declares it as already received
  * @param due the date by which it is expected
  * @param from the first day on which it may be used
  * @param until the last day on which it may be used
  * @param purpose what it is for, or what it consists of
  * @param evidence ids of documents of the initiative
  * @param pledgedOn null for the day on which it is recorded
+ * @param decisionDue the day on which the funder decides, if the contribution is only applied for
  */
 public record PledgeTerms(
         UUID organisation,
@@ -43,7 +44,8 @@ public record PledgeTerms(
         @Nullable LocalDate until,
         String purpose,
         List<String> evidence,
-        @Nullable LocalDate pledgedOn) {
+        @Nullable LocalDate pledgedOn,
+        @Nullable LocalDate decisionDue) {
 
     public PledgeTerms {
         amount = NormalisedNumbers.number(amount);
@@ -70,6 +72,7 @@ public record PledgeTerms(
                 null,
                 purpose,
                 List.of(),
+                null,
                 null);
     }
 
@@ -95,6 +98,7 @@ public record PledgeTerms(
                 null,
                 purpose,
                 List.of(),
+                null,
                 null);
     }
 
@@ -113,7 +117,29 @@ public record PledgeTerms(
                 until,
                 purpose,
                 evidence,
-                day);
+                day,
+                decisionDue);
+    }
+
+    /** Returns these terms as those of an application. With null they stay those of a pledge. */
+    public PledgeTerms appliedFor(@Nullable LocalDate decision) {
+        return decision == null
+                ? this
+                : new PledgeTerms(
+                        organisation,
+                        source,
+                        inKind,
+                        measure,
+                        amount,
+                        currency,
+                        ContributionStatus.APPLIED,
+                        due,
+                        from,
+                        until,
+                        purpose,
+                        evidence,
+                        pledgedOn,
+                        decision);
     }
 
     /** Returns a copy with the period in which the money may be used. */
@@ -131,7 +157,8 @@ public record PledgeTerms(
                 last,
                 purpose,
                 evidence,
-                pledgedOn);
+                pledgedOn,
+                decisionDue);
     }
 
     PledgeTerms withAmount(BigDecimal other) {
@@ -160,32 +187,35 @@ public record PledgeTerms(
                 until,
                 purpose,
                 documents,
-                pledgedOn);
+                pledgedOn,
+                decisionDue);
     }
 
     /** The terms of a stored contribution. */
     static PledgeTerms of(Contribution it) {
         return new PledgeTerms(
-                it.organisation(),
-                it.source(),
-                it.inKind(),
-                it.measure(),
-                it.amount(),
-                it.currency(),
-                it.signed() ? ContributionStatus.SIGNED : ContributionStatus.PROMISED,
-                it.due(),
-                it.from(),
-                it.until(),
-                it.purpose(),
-                it.evidence(),
-                it.pledgedOn());
+                        it.organisation(),
+                        it.source(),
+                        it.inKind(),
+                        it.measure(),
+                        it.amount(),
+                        it.currency(),
+                        it.signed() ? ContributionStatus.SIGNED : ContributionStatus.PROMISED,
+                        it.due(),
+                        it.from(),
+                        it.until(),
+                        it.purpose(),
+                        it.evidence(),
+                        it.pledgedOn(),
+                        null)
+                .appliedFor(it.decisionDue());
     }
 
     /** Identifies the terms that a row of a phase or project form holds. It is stored, so its formula must not change. */
     String terms() {
         String all = Stream.of(organisation, source, inKind, amount, currency, signed(), due, from, until, purpose)
                 .map(String::valueOf)
-                .collect(Collectors.joining("|"));
+                .collect(Collectors.joining("|", "", applied() ? "|" + decisionDue : ""));
         return UUID.nameUUIDFromBytes(all.getBytes(StandardCharsets.UTF_8))
                 .toString()
                 .replace("-", "");
@@ -204,6 +234,7 @@ public record PledgeTerms(
         terms.put("purpose", PledgeTerms::purpose);
         terms.put("signed", PledgeTerms::signed);
         terms.put("evidence", PledgeTerms::evidence);
+        terms.put("decisionDue", PledgeTerms::decisionDue);
         terms.values().removeIf(it -> Objects.equals(it.apply(this), it.apply(other)));
         return List.copyOf(terms.keySet());
     }
@@ -217,13 +248,24 @@ public record PledgeTerms(
                 && purpose.equals(it.purpose());
     }
 
+    /** Whether the contributor and the currency match, and both are cash or both are in kind. */
+    boolean resembles(Contribution it) {
+        return organisation.equals(it.organisation())
+                && (inKind == null) == it.cash()
+                && currency.equals(it.currency());
+    }
+
     /** Whether all terms match, ignoring whether it was received. */
     boolean hasSameTerms(Contribution it) {
         return terms().equals(of(it).terms());
     }
 
     boolean signed() {
-        return told != ContributionStatus.PROMISED;
+        return told == ContributionStatus.SIGNED || received();
+    }
+
+    boolean applied() {
+        return decisionDue != null;
     }
 
     boolean received() {

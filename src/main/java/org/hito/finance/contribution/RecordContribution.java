@@ -24,7 +24,7 @@ import org.springframework.http.HttpStatus;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Records what an organisation pledges to an initiative or to one of its projects. */
+/** Records what an organisation pledges, or has been asked to give, to an initiative or to one of its projects. */
 @CommandRoute(
         name = RecordContribution.FORM,
         summary = "Record a contribution",
@@ -81,7 +81,8 @@ public class RecordContribution implements FormCommand<SelectableInitiatives, Co
         ObjectNode data = json.createObjectNode()
                 .put("initiative", initiative.toString())
                 .put("project", RecordContributionForm.NO_PROJECT)
-                .put("due", calendar.today().toString());
+                .put("due", calendar.today().toString())
+                .put("applied", false);
         return new FormPrefill(data, Map.of("initiatives", initiatives.options(), "projects", purposes(initiative)));
     }
 
@@ -99,7 +100,8 @@ public class RecordContribution implements FormCommand<SelectableInitiatives, Co
         entryWarnings.checkPledge(initiative, null, form.amount(), form.currency());
         entryWarnings.checkDates(form.pledgedOn(), form.due());
         PledgeTerms pledgeTerms = form.by(contributorResolver.resolve(initiative, form.contributor()))
-                .on(Objects.requireNonNullElseGet(form.pledgedOn(), calendar::today));
+                .on(Objects.requireNonNullElseGet(form.pledgedOn(), calendar::today))
+                .appliedFor(form.decisionDue());
         return contributions.pledge(initiative, form.projectId(), FORM, pledgeTerms, form.grounds());
     }
 

@@ -26,6 +26,8 @@ public record RecordContributionForm(
         String purpose,
         @Nullable List<String> evidence,
         @Nullable LocalDate pledgedOn,
+        @Nullable Boolean applied,
+        @Nullable LocalDate decisionDue,
         @Nullable String grounds) {
 
     /** The value of the project field for a contribution to the initiative itself. */
@@ -50,6 +52,7 @@ public record RecordContributionForm(
                 null,
                 purpose.strip(),
                 Objects.requireNonNullElse(evidence, List.of()),
-                pledgedOn);
+                pledgedOn,
+                null);
     }
 }

@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.hito.initiative.Exclusion;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.TeamAccess;
 import org.hito.organisation.register.NormalisedNumbers;
@@ -141,10 +142,11 @@ public class LedgerEntries {
                 .list();
     }
 
-    /** Those of a period that the current user may read, oldest first and without annulled ones. */
+    /** Those of a period that the current user may read, oldest first and without annulled ones. Auditors sample those of trials too. */
     public List<CashExpense> cashExpenses(LocalDate from, LocalDate to) {
-        LedgerFilter filter = new LedgerFilter(null, Movement.Kind.SPENT, null, null, null, null, null, from, to, null);
-        String sql = "SELECT id, day, amount " + from(null, filter)
+        LedgerFilter filter =
+                new LedgerFilter(null, Movement.Kind.SPENT, null, null, null, null, null, from, to, null, null);
+        String sql = "SELECT id, day, amount " + fromAnyInitiative(null, filter)
                 + " AND cash AND currency = :currency AND amount > 0 ORDER BY day, id";
         return bind(jdbc.sql(sql), null, filter)
                 .param("currency", Spendings.CURRENCY)
@@ -233,6 +235,7 @@ public class LedgerEntries {
         return """
                 SELECT m.*, o.name AS contributor, i.name AS initiative_name, p.name AS project_name,
                   (SELECT name FROM finance_action a WHERE a.id = m.action) AS action_name,
+                  (SELECT v.amount FROM finance_peso_value v WHERE v.entry = m.id) AS peso_value,
                   CASE WHEN m.kind = 'SPENT' THEN false
                     WHEN m.amount < 0 THEN (SELECT t.transfer_receipt FROM contribution_movement t WHERE t.id = m.id) IS NOT NULL
                     ELSE (SELECT true FROM contribution_movement t WHERE t.transfer_receipt = m.id LIMIT 1) IS NOT NULL END AS transfer
@@ -241,7 +244,14 @@ public class LedgerEntries {
                 """.formatted(rows);
     }
 
+    /** Across initiatives, the money of trials is listed and summed apart. */
     private static String from(@Nullable UUID initiative, LedgerFilter filter) {
+        boolean across = initiative == null && filter.project() == null && filter.contribution() == null;
+        String trials = Boolean.TRUE.equals(filter.trials()) ? " AND NOT " : " AND ";
+        return fromAnyInitiative(initiative, filter) + (across ? trials + Exclusion.reported("m.initiative") : "");
+    }
+
+    private static String fromAnyInitiative(@Nullable UUID initiative, LedgerFilter filter) {
         boolean searches = StringUtils.hasText(filter.q());
         return "FROM finance_movement_entered m" + (searches ? WITH_CONTRIBUTOR : "") + " WHERE "
                 + (filter.listsAnnulled() ? "annulled" : "NOT annulled")

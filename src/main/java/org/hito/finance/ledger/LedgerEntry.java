@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param contribution null for a project's shared expense, as are {@code organisation} and {@code contributor}
  * @param amount negative for a refund, which is a receipt
+ * @param pesoValue what a project's expense in another currency counts against its releases; otherwise null
  * @param action the plan action that an expense pays for, if any
  * @param cash false for a contribution in kind, whose amount is its value
  * @param category what a shared expense was for
@@ -35,6 +36,7 @@ public record LedgerEntry(
         LocalDate day,
         BigDecimal amount,
         String currency,
+        @Nullable BigDecimal pesoValue,
         boolean cash,
         String concept,
         @Nullable String payee,
@@ -59,6 +61,7 @@ public record LedgerEntry(
 
     public LedgerEntry {
         amount = NormalisedNumbers.number(amount);
+        pesoValue = pesoValue == null ? null : NormalisedNumbers.number(pesoValue);
     }
 
     public boolean receipt() {

@@ -43,7 +43,11 @@ public record LedgerFilter(
         LocalDate to,
 
         @Parameter(description = "`true` lists only the expenses that name no plan action") @Nullable
-        Boolean unassigned) {
+        Boolean unassigned,
+
+        @Parameter(description = "Across initiatives, `true` lists the entries of trials, which are otherwise left out")
+        @Nullable
+        Boolean trials) {
 
     public enum Funds {
         OPERATIONS,

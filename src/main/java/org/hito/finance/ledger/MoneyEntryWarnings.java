@@ -79,6 +79,13 @@ public class MoneyEntryWarnings {
                 .ifPresent(usual -> compare(amount, usual, currency));
     }
 
+    public void checkAward(BigDecimal applied, BigDecimal awarded, String currency) {
+        if (awarded.compareTo(applied) > 0) {
+            plausibilityWarnings.raise(
+                    "ABOVE_APPLICATION", amounts.of(awarded, currency), amounts.of(applied, currency));
+        }
+    }
+
     private void compare(BigDecimal amount, BigDecimal usual, String currency) {
         if (amount.compareTo(usual.multiply(UNUSUAL_FACTOR)) >= 0) {
             plausibilityWarnings.raise("UNUSUAL_AMOUNT", amounts.of(amount, currency), amounts.of(usual, currency));

@@ -6,7 +6,6 @@ import java.time.Clock;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.List;
-import java.util.Optional;
 import java.util.UUID;
 import org.hito.audit.AuditLog;
 import org.hito.audit.record.ReadRule;
@@ -82,13 +81,6 @@ public record PesoValues(
                 .param(project)
                 .query(Rows.of(ForeignExpense.class))
                 .list();
-    }
-
-    public Optional<BigDecimal> of(UUID entry) {
-        return jdbc.sql("SELECT amount FROM finance_peso_value WHERE entry = ?")
-                .param(entry)
-                .query(BigDecimal.class)
-                .optional();
     }
 
     public List<UUID> initiativesWithUnvaluedExpenses() {

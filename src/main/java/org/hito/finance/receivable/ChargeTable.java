@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.hito.initiative.Exclusion;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.RequestCache;
@@ -142,7 +143,8 @@ class ChargeTable {
     }
 
     private static String brief(Filter filter) {
-        String which = (filter.initiative() == null ? "" : " AND d.initiative = :initiative")
+        String which = " AND "
+                + (filter.initiative() == null ? Exclusion.reported("d.initiative") : "d.initiative = :initiative")
                 + (filter.firm() == null ? "" : " AND d.organisation = :firm")
                 + (filter.seen() ? " AND " + SEEN : "");
         return BRIEF.formatted(STATUS, which)

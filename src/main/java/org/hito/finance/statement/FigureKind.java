@@ -9,5 +9,6 @@ public enum FigureKind {
     RECEIPT,
     EXPENSE,
     PROJECT_SHARE,
-    OUTSTANDING
+    OUTSTANDING,
+    CLOSURE
 }

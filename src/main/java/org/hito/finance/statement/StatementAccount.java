@@ -15,7 +15,8 @@ import org.jspecify.annotations.Nullable;
  * @param pledged without the part that was written off by the end of the period
  * @param lapsed pledged but not received when its project or initiative ended
  * @param outstanding pledged and still expected at the end of the period
- * @param balance openingBalance + received - spent - spentByProjects
+ * @param settledAtClosure the cash that was returned or handed over in the period, when its initiative closed
+ * @param balance openingBalance + received - spent - spentByProjects - settledAtClosure
  */
 @Schema(name = "StatementContribution")
 public record StatementAccount(
@@ -37,5 +38,6 @@ public record StatementAccount(
         BigDecimal received,
         BigDecimal spent,
         BigDecimal spentByProjects,
+        BigDecimal settledAtClosure,
         BigDecimal balance,
         List<StatementLine> lines) {}

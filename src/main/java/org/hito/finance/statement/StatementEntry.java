@@ -29,6 +29,12 @@ public record StatementEntry(
         boolean transfer,
         boolean additional) {
 
+    /** It has the id of its contribution. */
+    static StatementEntry ofClosure(UUID contribution, LocalDate day, BigDecimal amount, String concept) {
+        return new StatementEntry(
+                contribution, day, amount, concept, null, null, null, null, List.of(), false, false, false);
+    }
+
     static StatementEntry of(LedgerEntry it) {
         return new StatementEntry(
                 it.id(),

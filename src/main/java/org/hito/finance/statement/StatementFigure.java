@@ -46,7 +46,13 @@ record StatementFigure(Key key, UUID initiative, String purpose, BigDecimal amou
                         outstanding(statementAccount)),
                 statementAccount.lines().stream()
                         .map(it -> of(
-                                statementAccount, kind(it), it.day(), it.entry().concept(), it.amount())));
+                                statementAccount,
+                                kind(it),
+                                it.day(),
+                                it.kind() == LineKind.CLOSURE
+                                        ? null
+                                        : it.entry().concept(),
+                                it.amount())));
     }
 
     private static StatementFigure of(
@@ -67,6 +73,7 @@ record StatementFigure(Key key, UUID initiative, String purpose, BigDecimal amou
         return switch (statementLine.kind()) {
             case RECEIPT -> FigureKind.RECEIPT;
             case EXPENSE -> FigureKind.EXPENSE;
+            case CLOSURE -> FigureKind.CLOSURE;
             case PROJECT_SHARE -> FigureKind.PROJECT_SHARE;
         };
     }

@@ -28,7 +28,12 @@ import org.springframework.util.MultiValueMap;
  */
 public final class StatementLedger {
 
-    /** @param endedOn the last day of its project or its initiative, or null */
+    /**
+     * @param endedOn the last day of its project or its initiative, or null
+     * @param settledOn the day on which its remaining cash left at the initiative's closure, or null
+     * @param earlier the terms that it had before each amendment, oldest first
+     * @param trial whether its initiative was only a trial
+     */
     public record Pledge(
             UUID id,
             UUID initiative,
@@ -43,7 +48,25 @@ public final class StatementLedger {
             String currency,
             BigDecimal amount,
             List<WriteOff> writeOffs,
-            @Nullable LocalDate endedOn) {}
+            @Nullable LocalDate endedOn,
+            @Nullable LocalDate settledOn,
+            List<Terms> earlier,
+            boolean trial) {
+
+        Terms termsAtEndOf(StatementScope scope) {
+            return earlier.stream()
+                    .filter(it -> !scope.reaches(it.replacedOn()))
+                    .findFirst()
+                    .orElseGet(() -> new Terms(LocalDate.MAX, amount, purpose, signed, until));
+        }
+    }
+
+    public record Terms(
+            LocalDate replacedOn,
+            BigDecimal amount,
+            String purpose,
+            boolean signed,
+            @Nullable LocalDate until) {}
 
     public record WriteOff(LocalDate day, BigDecimal amount) {}
 
@@ -75,6 +98,15 @@ public final class StatementLedger {
         });
     }
 
+    /** Takes what is left of a contribution out of its balance. */
+    void settle(UUID contribution, LocalDate day, String concept) {
+        BigDecimal left = balance(linesByContribution.getOrDefault(contribution, List.of()).stream());
+        linesByContribution.add(
+                contribution,
+                new StatementLine(
+                        LineKind.CLOSURE, day, left, StatementEntry.ofClosure(contribution, day, left, concept)));
+    }
+
     /** The accounts of the pledges that were made, and not withdrawn, by the end of the period. */
     public List<StatementAccount> accounts(List<Pledge> pledges, StatementScope scope) {
         return pledges.stream()
@@ -96,7 +128,8 @@ public final class StatementLedger {
         BigDecimal writtenOff = sum(pledge.writeOffs().stream()
                 .filter(it -> scope.reaches(it.day()))
                 .map(WriteOff::amount));
-        BigDecimal pledged = NormalisedNumbers.number(pledge.amount().subtract(writtenOff));
+        Terms terms = pledge.termsAtEndOf(scope);
+        BigDecimal pledged = NormalisedNumbers.number(terms.amount().subtract(writtenOff));
         BigDecimal unreceived = NormalisedNumbers.number(pledged.subtract(sum(
                         toDate.stream()
                                 .filter(it ->
@@ -109,11 +142,11 @@ public final class StatementLedger {
                 pledge.id(),
                 pledge.initiative(),
                 pledge.project(),
-                pledge.purpose(),
+                terms.purpose(),
                 pledge.inKind(),
                 pledge.pledgedOn(),
-                pledge.signed(),
-                pledge.until(),
+                terms.signed(),
+                terms.until(),
                 pledge.evidence(),
                 pledge.currency(),
                 pledged,
@@ -124,6 +157,7 @@ public final class StatementLedger {
                 sum(lines, LineKind.RECEIPT),
                 sum(lines, LineKind.EXPENSE),
                 sum(lines, LineKind.PROJECT_SHARE),
+                sum(lines, LineKind.CLOSURE),
                 balance(toDate.stream()),
                 lines));
     }
@@ -153,6 +187,7 @@ public final class StatementLedger {
                         sum(same.stream().map(StatementAccount::received)),
                         sum(same.stream().map(StatementAccount::spent)),
                         sum(same.stream().map(StatementAccount::spentByProjects)),
+                        sum(same.stream().map(StatementAccount::settledAtClosure)),
                         sum(same.stream().map(StatementAccount::balance)))));
         return totals;
     }

@@ -9,6 +9,7 @@ import java.util.UUID;
 import java.util.stream.Stream;
 import org.hito.finance.period.MoneyChanged;
 import org.hito.initiative.TeamRole;
+import org.hito.initiative.event.MarkedAsTrial;
 import org.hito.platform.Rows;
 import org.hito.platform.Sha256;
 import org.hito.workflow.task.pending.InAppNotifications;
@@ -60,6 +61,12 @@ public class StatementNotifications {
                     return first;
                 });
         changes.firstDays.merge(change.initiative(), change.from(), (a, b) -> a.isBefore(b) ? a : b);
+    }
+
+    /** A trial's money leaves every period. */
+    @EventListener
+    void on(MarkedAsTrial marked) {
+        on(new MoneyChanged(marked.initiative(), LocalDate.EPOCH));
     }
 
     /** Adds and withdraws the initiative's notifications. One whose differences are the same stays as it is, dismissed or not. */

@@ -15,4 +15,5 @@ public record StatementTotal(
         BigDecimal received,
         BigDecimal spent,
         BigDecimal spentByProjects,
+        BigDecimal settledAtClosure,
         BigDecimal balance) {}

@@ -4,6 +4,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import org.hito.finance.contribution.Contribution;
+import org.hito.finance.contribution.Contributions;
+import org.hito.initiative.Initiative;
 import org.hito.initiative.Initiatives;
 import org.hito.initiative.TeamAccess;
 import org.hito.platform.CommunityCalendar;
@@ -21,18 +23,26 @@ public class FundingOfInitiative {
     private final TeamAccess team;
     private final Initiatives initiatives;
     private final FundingPeriods periods;
+    private final Contributions contributions;
 
     FundingOfInitiative(
             FundingSummaries summaries,
             CommunityCalendar calendar,
             TeamAccess team,
             Initiatives initiatives,
-            FundingPeriods periods) {
+            FundingPeriods periods,
+            Contributions contributions) {
         this.summaries = summaries;
         this.calendar = calendar;
         this.team = team;
         this.initiatives = initiatives;
         this.periods = periods;
+        this.contributions = contributions;
+    }
+
+    /** Its open and refused applications. Like single pledges, they are for the team and auditors. */
+    public List<Contribution> applications(Initiative initiative) {
+        return team.readsConfidential(initiative) ? contributions.applications(initiative.id()) : List.of();
     }
 
     public Funding of(UUID initiative) {

@@ -49,6 +49,7 @@ public record FundingPeriod(
             boolean planned,
             List<Contribution> pledges,
             List<MovementSum> movements,
+            List<MovementSum> settlements,
             LocalDate today,
             BooleanSupplier readsEntries) {
         Map<UUID, List<MovementSum>> receipts = movements.stream()
@@ -79,7 +80,10 @@ public record FundingPeriod(
                 totals.years,
                 planned,
                 PeriodCash.of(
-                        year, all, pledges.stream().filter(it -> it.late(today)).toList(), movements),
+                        year,
+                        all,
+                        pledges.stream().filter(it -> it.late(today)).toList(),
+                        Stream.concat(movements.stream(), settlements.stream()).toList()),
                 year == null || need == null ? null : YearGap.of(year, need, pledges, movements, today));
     }
 

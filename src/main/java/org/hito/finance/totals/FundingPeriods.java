@@ -96,6 +96,7 @@ public class FundingPeriods {
         Map<UUID, ResourcePlan> plans = summaries.plans(initiatives, day);
         Map<UUID, List<Contribution>> pledges = summaries.contributions(initiatives, day);
         Map<UUID, List<MovementSum>> movements = movements(initiatives, day);
+        Map<UUID, List<MovementSum>> settlements = summaries.settlements(pledges.values());
         Map<UUID, BigDecimal> approved = new HashMap<>(year == null ? Map.of() : approved(initiatives, year));
         approved.putAll(budgetsThen);
         Set<UUID> inactive = year == null ? Set.of() : inactiveIn(initiatives, year);
@@ -108,6 +109,7 @@ public class FundingPeriods {
                                 approved.containsKey(it),
                                 pledges.getOrDefault(it, List.of()),
                                 movements.getOrDefault(it, List.of()),
+                                settlements.getOrDefault(it, List.of()),
                                 day,
                                 () -> readsEntries.test(it))));
     }
@@ -152,7 +154,7 @@ public class FundingPeriods {
                 .distinct()
                 .collect(Collectors.toMap(
                         it -> it,
-                        year -> FundingPeriod.of(year, null, false, List.of(), movements, today, () -> false)
+                        year -> FundingPeriod.of(year, null, false, List.of(), movements, List.of(), today, () -> false)
                                 .cash()));
     }
 

@@ -7,11 +7,13 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import org.hito.finance.contribution.Contribution;
+import org.hito.finance.contribution.ContributionBalances;
 import org.hito.finance.contribution.Contributions;
 import org.hito.finance.contribution.ResourcePlan;
 import org.hito.finance.contribution.ResourcePlans;
@@ -25,11 +27,17 @@ public class FundingSummaries {
 
     private final Contributions contributions;
     private final ResourcePlans plans;
+    private final ContributionBalances balances;
     private final CommunityCalendar calendar;
 
-    FundingSummaries(Contributions contributions, ResourcePlans plans, CommunityCalendar calendar) {
+    FundingSummaries(
+            Contributions contributions,
+            ResourcePlans plans,
+            ContributionBalances balances,
+            CommunityCalendar calendar) {
         this.contributions = contributions;
         this.plans = plans;
+        this.balances = balances;
         this.calendar = calendar;
     }
 
@@ -57,6 +65,19 @@ public class FundingSummaries {
                 new Pledges(Set.copyOf(initiatives), day),
                 () -> (past ? contributions.until(initiatives, day) : contributions.ofAll(initiatives))
                         .stream().collect(groupingBy(Contribution::initiative)));
+    }
+
+    /** The cash that left at the closures of these pledges' initiatives, by initiative. */
+    Map<UUID, List<MovementSum>> settlements(Collection<List<Contribution>> pledges) {
+        List<Contribution> settled = pledges.stream()
+                .flatMap(List::stream)
+                .filter(it -> it.settledOn() != null)
+                .toList();
+        ContributionBalances.Sheet sheet = balances.of(settled);
+        return settled.stream()
+                .map(it -> MovementSum.settlement(
+                        it, Objects.requireNonNull(it.settledOn()), sheet.of(it).settled()))
+                .collect(groupingBy(MovementSum::initiative));
     }
 
     private record Plans(Set<UUID> initiatives) {}

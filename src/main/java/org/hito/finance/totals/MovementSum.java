@@ -1,9 +1,11 @@
 package org.hito.finance.totals;
 
 import java.math.BigDecimal;
+import java.time.LocalDate;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
+import org.hito.finance.contribution.Contribution;
 import org.hito.finance.ledger.Movement;
 import org.hito.platform.NameNormaliser;
 import org.jspecify.annotations.Nullable;
@@ -22,6 +24,27 @@ record MovementSum(
         boolean additional,
         BigDecimal amount,
         int entries) {
+
+    /** The cash of a contribution that left at its initiative's closure. It is no movement, and so has no entries. */
+    static MovementSum settlement(Contribution of, LocalDate day, BigDecimal amount) {
+        return new MovementSum(
+                of.initiative(),
+                of.id(),
+                of.project(),
+                Movement.Kind.SPENT,
+                day.getYear(),
+                of.currency(),
+                null,
+                true,
+                false,
+                false,
+                amount,
+                0);
+    }
+
+    boolean settlement() {
+        return entries == 0;
+    }
 
     boolean ofProject() {
         return project != null;

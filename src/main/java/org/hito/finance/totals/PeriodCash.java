@@ -1,5 +1,6 @@
 package org.hito.finance.totals;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Map;
@@ -20,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param overdue the outstanding part of all pledges that are past their due date, of whichever year
  * @param received less refunds
  * @param refunded including what was transferred to another contribution
+ * @param settled what was returned or handed over at the closure; null if nothing was
  * @param unfunded the expenses of projects that no receipt has covered by the end of the period
  */
 public record PeriodCash(
@@ -32,7 +34,8 @@ public record PeriodCash(
         BigDecimal refunded,
         BigDecimal spent,
         BigDecimal closing,
-        BigDecimal unfunded) {
+        BigDecimal unfunded,
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable BigDecimal settled) {
 
     /** @param year null for all years */
     static List<PeriodCash> of(
@@ -70,9 +73,12 @@ public record PeriodCash(
                 sum(within.stream()
                         .filter(MovementSum::refund)
                         .map(it -> it.amount().negate())),
-                sum(within.stream().filter(it -> !it.receipt()).map(MovementSum::amount)),
+                sum(within.stream()
+                        .filter(it -> !it.receipt() && !it.settlement())
+                        .map(MovementSum::amount)),
                 sum(net(toDate.stream()).map(held)),
-                sum(net(toDate.stream()).map(it -> held.apply(it).subtract(it))));
+                sum(net(toDate.stream()).map(it -> held.apply(it).subtract(it))),
+                sumIfAny(within.stream().filter(MovementSum::settlement).map(MovementSum::amount)));
     }
 
     /** Adds up those of several initiatives. */
@@ -97,7 +103,8 @@ public record PeriodCash(
                 refunded.add(other.refunded),
                 spent.add(other.spent),
                 closing.add(other.closing),
-                unfunded.add(other.unfunded));
+                unfunded.add(other.unfunded),
+                sumIfAny(Stream.concat(Stream.ofNullable(settled), Stream.ofNullable(other.settled))));
     }
 
     /** Receipts less expenses, for each project or for all operations. */
@@ -107,6 +114,10 @@ public record PeriodCash(
                         Collectors.toMap(it -> Optional.ofNullable(it.project()), MovementSum::change, BigDecimal::add))
                 .values()
                 .stream();
+    }
+
+    private static @Nullable BigDecimal sumIfAny(Stream<BigDecimal> amounts) {
+        return amounts.reduce(BigDecimal::add).orElse(null);
     }
 
     private static BigDecimal sum(Stream<BigDecimal> amounts) {

@@ -68,6 +68,14 @@ public class ClosureOutcomes {
         return recordedOutcome(initiative, contribution, true);
     }
 
+    /** An SQL expression for the moment at which a contribution's remaining cash was returned or handed over, or null. */
+    public static String cashSettledAt(String contribution) {
+        return """
+                (SELECT i.closed_at FROM initiative_settled s JOIN initiative i ON i.id = s.initiative
+                 WHERE s.thing = %s AND s.money AND s.fate <> 'ENDED')
+                """.formatted(contribution);
+    }
+
     /** The same as {@link #of} in a sentence. */
     public @Nullable String describe(UUID initiative, UUID thing) {
         ClosureOutcome how = of(initiative, thing);

@@ -60,6 +60,7 @@ final class CouncilProjectView {
                 List.of(),
                 Objects.requireNonNullElse(submitted.partners(), List.of()),
                 List.of(),
+                List.of(),
                 live.decisions().stream().map(it -> decision(it, sheets)).toList(),
                 live.decider(),
                 live.may(),

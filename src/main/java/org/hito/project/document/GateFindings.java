@@ -2,13 +2,18 @@ package org.hito.project.document;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.UUID;
 import org.hito.council.advisory.Adviser;
 import org.hito.council.advisory.Consultations;
 import org.hito.council.advisory.OpinionRequest;
 import org.hito.council.advisory.OutdatedOpinions;
+import org.hito.finance.contribution.Contribution;
+import org.hito.finance.contribution.Contributions;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
+import org.hito.platform.web.Amounts;
+import org.hito.platform.web.DateFormatter;
 import org.hito.project.assessment.Assessment;
 import org.hito.project.assessment.Assessments;
 import org.hito.project.assessment.GateBasis;
@@ -36,6 +41,9 @@ public class GateFindings {
     private final ProjectTexts projectTexts;
     private final OutdatedOpinions outdated;
     private final GateFactTexts factTexts;
+    private final Contributions contributions;
+    private final Amounts amounts;
+    private final DateFormatter dates;
 
     GateFindings(
             Projects projects,
@@ -46,7 +54,10 @@ public class GateFindings {
             PromisedBaselines baselines,
             ProjectTexts projectTexts,
             OutdatedOpinions outdated,
-            GateFactTexts factTexts) {
+            GateFactTexts factTexts,
+            Contributions contributions,
+            Amounts amounts,
+            DateFormatter dates) {
         this.projects = projects;
         this.bases = bases;
         this.flags = flags;
@@ -56,6 +67,9 @@ public class GateFindings {
         this.projectTexts = projectTexts;
         this.outdated = outdated;
         this.factTexts = factTexts;
+        this.contributions = contributions;
+        this.amounts = amounts;
+        this.dates = dates;
     }
 
     /** The whole briefing as text, for the field of the decider's form. */
@@ -103,10 +117,18 @@ public class GateFindings {
         return lines;
     }
 
-    /** The scope flags and, at the funding gate, the baselines and the advisers' opinions. */
+    /** The open applications, the scope flags and, at the funding gate, the baselines and the advisers' opinions. */
     public List<String> remarks(Project project) {
         UUID id = project.id();
         List<String> lines = new ArrayList<>();
+        for (Contribution it : contributions.appliedFor(id)) {
+            lines.add("• "
+                    + projectTexts.text(
+                            "project.findings.application",
+                            it.contributor(),
+                            amounts.of(it.amount(), it.currency()),
+                            dates.day(Objects.requireNonNull(it.decisionDue()))));
+        }
         for (ProjectView.Flag flag : projectTexts.flags(flags.of(id))) {
             lines.add("• " + flag.flag());
             if (flag.answer() != null) {

@@ -46,7 +46,8 @@ import org.jspecify.annotations.Nullable;
  * @param frozen whether spending is blocked, even of released money
  * @param frozenBy HELD, KILLED, CLOSED or STOPPED (a condition of its approval lapsed); null if it is not frozen
  * @param stops the lapsed conditions of its approval that freeze its money
- * @param contributions the current contributions
+ * @param contributions the current pledges
+ * @param applications present only if a contribution is applied for and awaits its decision
  * @param decider who now decides at its gates; null once it has ended, and on a sheet
  * @param may the commands that the user may run now, such as {@code decide-gate}; null on a sheet
  * @param again whether a gate has sent it back to this stage
@@ -92,6 +93,10 @@ public record ProjectView(
         List<Deliverable> deliverables,
         List<Partner> partners,
         List<ProjectContribution> contributions,
+
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) @Nullable
+        List<ProjectApplication> applications,
+
         List<Decision> decisions,
         @Nullable Decider decider,
         @Nullable List<String> may,
@@ -156,6 +161,26 @@ public record ProjectView(
                     it.status(),
                     it.received(),
                     it.spent());
+        }
+    }
+
+    /** A contribution that is only applied for, and so in no total. */
+    public record ProjectApplication(
+            UUID id,
+            String contributor,
+            BigDecimal amount,
+            String currency,
+            String description,
+            LocalDate decisionDue) {
+
+        static ProjectApplication of(Contribution it) {
+            return new ProjectApplication(
+                    it.id(),
+                    it.contributor(),
+                    it.amount(),
+                    it.currency(),
+                    it.purpose(),
+                    Objects.requireNonNull(it.decisionDue()));
         }
     }
 

@@ -187,6 +187,11 @@ public class ReadProject {
                                 .map(ProjectView.ProjectContribution::of)
                                 .toList()
                         : List.of(),
+                contributors
+                        ? contributions.appliedFor(project.id()).stream()
+                                .map(ProjectView.ProjectApplication::of)
+                                .toList()
+                        : List.of(),
                 decided.stream()
                         .map(it -> decision(it, project, known, made, standIns))
                         .toList(),

@@ -1,10 +1,14 @@
 package org.hito.project.money;
 
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
+import java.util.function.Function;
+import java.util.stream.Stream;
 import org.hito.finance.contribution.ContributionSource;
 import org.hito.finance.contribution.Contributions;
+import org.hito.finance.contribution.FormContributions;
 import org.hito.finance.contribution.InKind;
 import org.hito.finance.contribution.InKindMeasure;
 import org.hito.finance.contribution.PledgeTerms;
@@ -12,6 +16,7 @@ import org.hito.finance.contribution.Valuation;
 import org.hito.finance.ledger.Spendings;
 import org.hito.organisation.register.OrganisationFacts;
 import org.hito.organisation.register.ParticipantRegister;
+import org.hito.project.register.Formulation;
 import org.hito.project.register.Project;
 import org.hito.project.register.PromisedContribution;
 import org.springframework.stereotype.Component;
@@ -19,7 +24,7 @@ import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
 /**
- * Registers the partners and pledged contributions from a project's detailed plan in its initiative. Partners become
+ * Registers the partners, pledges and applications from a project's detailed plan in its initiative. Partners become
  * participants if the eligibility rules admit them; mere contributors do not.
  */
 @Component
@@ -30,41 +35,46 @@ public class ProjectFunding {
 
     private final ParticipantRegister register;
     private final Contributions contributions;
+    private final FormContributions listed;
 
-    ProjectFunding(ParticipantRegister register, Contributions contributions) {
+    ProjectFunding(ParticipantRegister register, Contributions contributions, FormContributions listed) {
         this.register = register;
         this.contributions = contributions;
+        this.listed = listed;
     }
 
     @Transactional(propagation = Propagation.MANDATORY)
-    public void register(Project project) {
+    public void register(Project project, List<Formulation.Application> applications) {
         UUID initiative = project.initiative();
         register.register(
                 initiative,
                 project.partners().stream()
                         .map(it -> OrganisationFacts.named(it.name(), it.kind()))
                         .toList());
+        List<PromisedContribution> all = Stream.concat(
+                        project.contributions().stream(), applications.stream().map(Formulation.Application::of))
+                .toList();
         register.contributors(
                 initiative,
-                project.contributions().stream()
+                all.stream()
                         .map(it -> OrganisationFacts.named(it.contributor(), it.kind()))
                         .toList());
         // A name may be that of an organisation which has since been renamed or merged.
         Map<String, ParticipantRegister.Part> contributors = register.parts(
-                initiative,
-                project.contributions().stream()
-                        .map(PromisedContribution::contributor)
-                        .toList());
-        contributions.syncWithForm(
+                initiative, all.stream().map(PromisedContribution::contributor).toList());
+        Function<PromisedContribution, PledgeTerms> terms = it -> promise(
+                it, Objects.requireNonNull(contributors.get(it.contributor())).organisation());
+        // Only a gate sends a project back to its formulation, so the earlier terms held until today.
+        listed.sync(
                 initiative,
                 project.id(),
                 FORM,
-                project.contributions().stream()
-                        .map(it -> promise(
-                                it,
-                                Objects.requireNonNull(contributors.get(it.contributor()))
-                                        .organisation()))
-                        .toList());
+                Stream.concat(
+                                project.contributions().stream().map(terms),
+                                applications.stream()
+                                        .map(it -> terms.apply(it.of()).appliedFor(it.decisionDue())))
+                        .toList(),
+                FormContributions.Effect.AMENDMENT);
     }
 
     private static PledgeTerms promise(PromisedContribution it, UUID organisation) {

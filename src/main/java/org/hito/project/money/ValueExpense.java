@@ -74,9 +74,7 @@ public class ValueExpense implements FormCommand<LedgerEntry, PesoValues.Foreign
 
     @Override
     public Permission precondition(LedgerEntry entry) {
-        boolean open = entry.takesPesoValue()
-                && !entry.annulled()
-                && values.of(entry.id()).isEmpty();
+        boolean open = entry.takesPesoValue() && !entry.annulled() && entry.pesoValue() == null;
         return Permission.granted().unless(!open, () -> StateConflict.harmless("problem.expense-takes-no-value"));
     }
 

@@ -1,5 +1,6 @@
 package org.hito.project.register;
 
+import java.time.LocalDate;
 import java.util.List;
 
 /** The detailed plan that a project submits before its funding is decided. */
@@ -7,4 +8,9 @@ public record Formulation(
         List<Deliverable> deliverables,
         List<BudgetPart> parts,
         List<PromisedContribution> contributions,
-        List<Partner> partners) {}
+        List<Partner> partners,
+        List<Application> applications) {
+
+    /** A contribution that is only applied for, with the day on which its funder decides. */
+    public record Application(PromisedContribution of, LocalDate decisionDue) {}
+}

@@ -59,7 +59,7 @@ public class WorkOnProject {
     public void formulate(UUID id, Formulation settled, Map<String, String> formerNames) {
         auditLog.record(changed(id, ProjectAuditEvents.FORMULATED, it -> it.formulate(settled, formerNames))
                 .with("promised", ProjectAuditWriter.promises(settled.contributions())));
-        funding.register(projects.get(id));
+        funding.register(projects.get(id), settled.applications());
     }
 
     @Transactional(propagation = Propagation.MANDATORY)

@@ -35,13 +35,13 @@ public class StatementLayout {
             List<StatementTable> tables,
             List<StatementTable> sheets) {
 
-        /** The totals in cash and in kind, and the differences from earlier statements. */
+        /** The totals in cash and in kind, the differences from earlier statements, and the trials that are left out. */
         public List<StatementTable> summary() {
             return tables.subList(0, SUMMARY_TABLES);
         }
     }
 
-    private static final int SUMMARY_TABLES = 3;
+    private static final int SUMMARY_TABLES = 4;
 
     private final StatementText text;
     private final CommunityProfile community;

@@ -2,6 +2,7 @@ package org.hito.statement.export;
 
 import static org.hito.statement.export.StatementText.link;
 
+import java.math.BigDecimal;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -22,6 +23,8 @@ import org.hito.statement.export.StatementText.TableBuilder;
 import org.hito.statement.funder.FunderStatement;
 import org.hito.statement.funder.FunderStatement.FundedProject;
 import org.hito.statement.funder.FunderStatement.Outcome;
+import org.hito.statement.funder.FunderStatement.Trial;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Builds the tables of a funder's statement, from pledges to results. Contributions are numbered, and their lines refer to
@@ -48,7 +51,17 @@ final class StatementSections {
     }
 
     List<StatementTable> inReadingOrder() {
-        return Stream.concat(Stream.of(cash(), inKind(), differences(), pledges(), fulfilment()), details())
+        return Stream.concat(
+                        Stream.of(
+                                cash(false),
+                                inKind(),
+                                differences(),
+                                trials(),
+                                pledges(),
+                                fulfilment(),
+                                balances(false),
+                                closures()),
+                        details())
                 .map(TableBuilder::build)
                 .toList();
     }
@@ -56,23 +69,15 @@ final class StatementSections {
     /** Spreadsheets refer to sheets by position, so a new table goes at the end. */
     List<StatementTable> inSheetOrder() {
         return Stream.concat(
-                        Stream.concat(Stream.of(cash(), inKind(), pledges()), details()),
-                        Stream.of(fulfilment(), differences()))
+                        Stream.concat(Stream.of(cash(true), inKind(), pledges(), balances(true)), details()),
+                        Stream.of(fulfilment(), differences(), closures(), trials()))
                 .map(TableBuilder::build)
                 .toList();
     }
 
     private Stream<TableBuilder<?>> details() {
         return Stream.of(
-                balances(),
-                receipts(),
-                releases(),
-                directExpenses(),
-                shares(),
-                inKindLines(),
-                projects(),
-                firms(),
-                indicators());
+                receipts(), releases(), directExpenses(), shares(), inKindLines(), projects(), firms(), indicators());
     }
 
     private TableBuilder<StatementTotal> totals(String name, List<StatementTotal> totals) {
@@ -84,11 +89,46 @@ final class StatementSections {
                 .column("received", StatementTotal::received);
     }
 
-    private TableBuilder<?> cash() {
-        return totals("cash", statement.totals())
+    private TableBuilder<?> cash(boolean sheet) {
+        TableBuilder<StatementTotal> table = totals("cash", statement.totals())
                 .column("spent", StatementTotal::spent)
-                .column("share", StatementTotal::spentByProjects)
-                .column("balance", StatementTotal::balance);
+                .column("share", StatementTotal::spentByProjects);
+        return withBalance(table, sheet, StatementTotal::settledAtClosure, StatementTotal::balance);
+    }
+
+    /** The column of closures is blank without one. In a sheet it comes last, because formulas refer to columns by position. */
+    private static <T> TableBuilder<T> withBalance(
+            TableBuilder<T> table, boolean sheet, Function<T, BigDecimal> settled, Function<T, BigDecimal> balance) {
+        Function<T, @Nullable BigDecimal> ifAny = it -> settled.apply(it).signum() == 0 ? null : settled.apply(it);
+        return sheet
+                ? table.column("balance", balance).column("settled", ifAny)
+                : table.column("settled", ifAny).column("balance", balance);
+    }
+
+    private TableBuilder<?> trials() {
+        record Row(Trial trial, StatementTotal total, boolean inKind) {}
+        List<Row> rows = statement.trials().stream()
+                .flatMap(trial -> Stream.concat(
+                        trial.totals().stream().map(it -> new Row(trial, it, false)),
+                        trial.inKindTotals().stream().map(it -> new Row(trial, it, true))))
+                .toList();
+        return text.table("trials", rows)
+                .column(
+                        "initiative",
+                        it -> link(
+                                it.trial().name(), "/initiatives/" + it.trial().id() + "/funding"))
+                .column("in-kind", it -> it.inKind() ? text.get("export.yes") : null)
+                .column("currency", it -> it.total().currency())
+                .column("pledged", it -> it.total().pledged())
+                .column("received", it -> it.total().received())
+                .column("expenses", it -> it.total().spent().add(it.total().spentByProjects()))
+                .column("balance", it -> it.total().balance());
+    }
+
+    private TableBuilder<?> closures() {
+        return cashLines("closures", LineKind.CLOSURE)
+                .column("currency", it -> it.parent().currency())
+                .column("amount", it -> it.child().amount());
     }
 
     private TableBuilder<?> inKind() {
@@ -140,8 +180,8 @@ final class StatementSections {
                 .column("now", StatementDifference::now);
     }
 
-    private TableBuilder<?> balances() {
-        return text.table(
+    private TableBuilder<?> balances(boolean sheet) {
+        TableBuilder<StatementAccount> table = text.table(
                         "balances",
                         statement.contributions().stream()
                                 .filter(it -> it.inKind() == null)
@@ -152,8 +192,8 @@ final class StatementSections {
                 .column("opening", StatementAccount::openingBalance)
                 .column("received", StatementAccount::received)
                 .column("spent", StatementAccount::spent)
-                .column("share", StatementAccount::spentByProjects)
-                .column("balance", StatementAccount::balance);
+                .column("share", StatementAccount::spentByProjects);
+        return withBalance(table, sheet, StatementAccount::settledAtClosure, StatementAccount::balance);
     }
 
     private TableBuilder<?> receipts() {

@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param initiatives the initiatives that the statement covers
  * @param documents the evidence files; only of initiatives whose files the reader may see
  * @param differences changes within the periods of issued statements that no issued statement has listed yet
+ * @param trials the initiatives that it leaves out because they were only trials, with their totals
  * @param number only in the file of an issued statement
  */
 public record FunderStatement(
@@ -36,17 +37,28 @@ public record FunderStatement(
         List<Outcome> initiatives,
         List<Evidence> documents,
         List<StatementDifference> differences,
+        List<Trial> trials,
         @Nullable Integer number) {
 
-    /** The initiatives whose money it shows, also as a difference. */
+    /** The initiatives whose money it shows, also as a difference or as that of a trial. */
     public List<UUID> coveredInitiatives() {
-        return Stream.concat(
+        return Stream.of(
                         contributions.stream().map(StatementAccount::initiative),
-                        differences.stream().map(StatementDifference::initiative))
+                        differences.stream().map(StatementDifference::initiative),
+                        trials.stream().map(Trial::id))
+                .flatMap(it -> it)
                 .distinct()
                 .sorted()
                 .toList();
     }
+
+    /** Whether there is anything to issue. */
+    public boolean hasFigures() {
+        return !contributions.isEmpty() || !differences.isEmpty();
+    }
+
+    @Schema(name = "StatementTrial")
+    public record Trial(UUID id, String name, List<StatementTotal> totals, List<StatementTotal> inKindTotals) {}
 
     @Schema(name = "StatementFunder")
     public record Funder(UUID id, String name, @Nullable String taxId) {}

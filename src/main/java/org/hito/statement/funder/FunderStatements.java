@@ -17,6 +17,7 @@ import org.hito.finance.statement.StatementLedger;
 import org.hito.finance.statement.StatementLedger.Pledge;
 import org.hito.finance.statement.StatementQueries;
 import org.hito.finance.statement.StatementScope;
+import org.hito.finance.statement.StatementTotal;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.organisation.register.ActorKind;
 import org.hito.organisation.register.NormalisedNumbers;
@@ -30,6 +31,7 @@ import org.hito.project.register.Projects;
 import org.hito.statement.funder.FunderStatement.FundedProject;
 import org.hito.statement.funder.FunderStatement.Funder;
 import org.hito.statement.funder.FunderStatement.Release;
+import org.hito.statement.funder.FunderStatement.Trial;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
@@ -89,20 +91,38 @@ public class FunderStatements {
         validate(scope);
         List<Pledge> pledges = readablePledges(funder, scope);
         StatementLedger statementLedger = queries.ledger(pledges, ids(pledges, Pledge::project));
-        List<StatementAccount> accounts = statementLedger.accounts(pledges, scope);
+        List<StatementAccount> accounts = statementLedger.accounts(
+                pledges.stream().filter(it -> !it.trial()).toList(), scope);
         return new FunderStatement(
                 funder,
                 scope.from(),
                 scope.to(),
                 AvailableCashRule.NAME,
-                StatementLedger.totals(accounts.stream().filter(it -> it.inKind() == null)),
-                StatementLedger.totals(accounts.stream().filter(it -> it.inKind() != null)),
+                totals(accounts, true),
+                totals(accounts, false),
                 accounts,
                 fundedProjects(ids(accounts, StatementAccount::project), statementLedger, scope),
                 outcomes.of(ids(accounts, StatementAccount::initiative), scope),
                 sources.documents(accounts.stream().flatMap(FunderStatements::evidence)),
                 differences.toReport(funder.id(), scope),
+                trials(statementLedger.accounts(
+                        pledges.stream().filter(Pledge::trial).toList(), scope)),
                 number);
+    }
+
+    private static List<StatementTotal> totals(List<StatementAccount> accounts, boolean cash) {
+        return StatementLedger.totals(accounts.stream().filter(it -> (it.inKind() == null) == cash));
+    }
+
+    private List<Trial> trials(List<StatementAccount> accounts) {
+        return accounts.stream().collect(Collectors.groupingBy(StatementAccount::initiative)).entrySet().stream()
+                .map(it -> new Trial(
+                        it.getKey(),
+                        access.visible(it.getKey()).name(),
+                        totals(it.getValue(), true),
+                        totals(it.getValue(), false)))
+                .sorted(Comparator.comparing(Trial::name))
+                .toList();
     }
 
     private void validate(StatementScope scope) {

@@ -83,7 +83,7 @@ class IssueStatement implements InputCommand<Funder, StatementScope, IssuedState
         locks.lockAll(() -> statements.of(funder, scope, number).coveredInitiatives());
         FunderStatement statement = statements.of(funder, scope, number);
         List<UUID> initiatives = statement.coveredInitiatives();
-        if (initiatives.isEmpty()) {
+        if (!statement.hasFigures()) {
             throw StateConflict.harmless("problem.statement-empty");
         }
         permissions.of(initiatives).require();

@@ -70,6 +70,10 @@ final class FunderAuditFilter {
         return switch (entry.event()) {
             case FinanceAuditEvents.CONTRIBUTION_RECORDED,
                     FinanceAuditEvents.CONTRIBUTION_CHANGED,
+                    FinanceAuditEvents.CONTRIBUTION_AMENDED,
+                    FinanceAuditEvents.APPLICATION_RECORDED,
+                    FinanceAuditEvents.APPLICATION_AWARDED,
+                    FinanceAuditEvents.APPLICATION_REFUSED,
                     FinanceAuditEvents.CONTRIBUTION_CORRECTED,
                     SharedAuditEvents.CONTRIBUTION_RESCHEDULED,
                     FinanceAuditEvents.CONTRIBUTION_WRITTEN_OFF,

@@ -93,7 +93,7 @@ class StatementPages {
         model.addAttribute("sheet", layout.of(statement, scope));
         List<UUID> covered = statement.coveredInitiatives();
         model.addAttribute(
-                "mayIssue", !covered.isEmpty() && permissions.of(covered).isGranted());
+                "mayIssue", statement.hasFigures() && permissions.of(covered).isGranted());
         model.addAttribute(
                 "issued",
                 issued.page(statement.funder().id(), after, PageLimit.DEFAULT).map(this::row));
@@ -108,7 +108,7 @@ class StatementPages {
         StatementScope scope = typed.endingBy(calendar.today());
         FunderStatement statement = statements.of(id, scope);
         List<UUID> covered = statement.coveredInitiatives();
-        if (!covered.isEmpty()) {
+        if (statement.hasFigures()) {
             permissions.of(covered).require();
         }
         model.addAttribute("statement", statement);

@@ -44,6 +44,9 @@ class PhaseContributionsTest {
     Contributions contributions;
 
     @Autowired
+    FormContributions listed;
+
+    @Autowired
     ContributionTable table;
 
     @Autowired
@@ -242,7 +245,11 @@ class PhaseContributionsTest {
     void aFormThatChangesAClosedYearAsksToReopenIt() {
         LocalDate lastYear = calendar.today().minusYears(1);
         in(() -> {
-            phaseContributions.recordCommitments(stage.initiative(), List.of(money("Alcaldía", "30")), lastYear);
+            phaseContributions.recordCommitments(
+                    stage.initiative(),
+                    List.of(money("Alcaldía", "30")),
+                    lastYear,
+                    FormContributions.Effect.CORRECTION);
             return true;
         });
         Answer.of(
@@ -263,7 +270,7 @@ class PhaseContributionsTest {
             UUID giver = register.parts(stage.initiative(), List.of(organisation))
                     .get(organisation)
                     .organisation();
-            contributions.syncWithForm(
+            listed.sync(
                     stage.initiative(),
                     project,
                     "formulate-project",
@@ -275,14 +282,16 @@ class PhaseContributionsTest {
                             BigDecimal.ONE,
                             "COP",
                             DAY,
-                            "Ingenieros")));
+                            "Ingenieros")),
+                    FormContributions.Effect.CORRECTION);
             return giver;
         });
     }
 
     private void committed(Commitment... commitments) {
         in(() -> {
-            phaseContributions.recordCommitments(stage.initiative(), List.of(commitments));
+            phaseContributions.recordCommitments(
+                    stage.initiative(), List.of(commitments), null, FormContributions.Effect.CORRECTION);
             return true;
         });
     }
@@ -290,7 +299,11 @@ class PhaseContributionsTest {
     private void secured(PhaseContributions.SecuredResource... told) {
         in(() -> {
             phaseContributions.recordResources(
-                    stage.initiative(), new BigDecimal(200), new BigDecimal(2), List.of(told));
+                    stage.initiative(),
+                    new BigDecimal(200),
+                    new BigDecimal(2),
+                    List.of(told),
+                    FormContributions.Effect.CORRECTION);
             return true;
         });
     }

@@ -142,6 +142,86 @@ class PledgeReplacementsTest {
     }
 
     @Test
+    void raisingAPartlyPaidPledgeLeavesEarlierPeriodsAsTheyWere() {
+        phaseOne(pledge(120, "Arranque"));
+        money.receive(id("Arranque"), 40);
+        String past = "/api/actors/" + stored("Arranque").organisation() + "/statement?to=" + money.today;
+        JsonNode before = money.get(past);
+        clock.advance(Duration.ofDays(400));
+
+        phaseThree(cash(150, "Sueldos"));
+        phaseThree(cash(160, "Sueldos"));
+
+        assertThat(money.get(past)).isEqualTo(before);
+        assertThat(contributions.until(List.of(initiative), money.today))
+                .extracting(it -> it.purpose() + " " + it.pledged() + " " + it.due())
+                .containsExactly("Arranque 120 " + DUE);
+        assertThat(statement("")).isEqualTo("pledged 160, received 40, outstanding 120");
+        assertThat(money.page("/contributions/" + id("Sueldos")))
+                .contains("Nuevas condiciones desde esta fecha", "Monto anterior: 120");
+    }
+
+    @Test
+    void aRowThatIsValidFromAnEarlierDayDoesNotCountBesideItsPledgeThen() {
+        phaseOne(pledge(120, "Arranque"));
+        clock.advance(Duration.ofDays(9));
+        String between = "?to=" + money.today.plusDays(5);
+
+        phaseThree(since(money.today.plusDays(2), ContributionStatus.SIGNED));
+
+        assertThat(statement(between)).startsWith("pledged 120,");
+        assertThat(contributions.until(List.of(initiative), money.today.plusDays(5)))
+                .hasSize(1);
+        assertThat(statement("")).startsWith("pledged 150,");
+    }
+
+    @Test
+    void aRowWhoseMoneyArrivedEarlierReplacesItsPledgeFromThatDay() {
+        phaseOne(pledge(120, "Arranque"));
+        clock.advance(Duration.ofDays(9));
+
+        phaseThree(since(money.today.plusDays(2), ContributionStatus.RECEIVED));
+
+        assertThat(statement("?to=" + money.today.plusDays(1))).startsWith("pledged 120,");
+        assertThat(statement("?to=" + money.today.plusDays(2))).isEqualTo("pledged 150, received 150, outstanding 0");
+    }
+
+    @Test
+    void correctingARowKeepsTheDayOfTheReceiptThatItDeclares() {
+        phaseThree(received(100, "Sueldos"));
+        clock.advance(Duration.ofDays(9));
+
+        phaseThree(received(110, "Sueldos"));
+
+        assertThat(statement("?to=" + money.today)).isEqualTo("pledged 110, received 110, outstanding 0");
+    }
+
+    @Test
+    void aRowBelowTheReceiptsOfItsPledgeIsAskedAbout() {
+        phaseOne(pledge(120, "Arranque"));
+        money.receive(id("Arranque"), 40);
+
+        assertThat(phaseThree(cash(30, "Arranque"))).containsExactly("BELOW_RECEIPTS");
+        assertThat(phaseThree(cash(30, "Arranque"))).isEmpty();
+    }
+
+    @Test
+    void anApplicationReplacesOnlyThePledgeThatItRepeats() {
+        phaseOne(pledge(120, "Arranque"));
+        SecuredResource royalties = row(1200, "COP", null, ContributionStatus.APPLIED, "Regalías");
+
+        phaseThree(royalties);
+        assertThat(counted()).containsExactly("Arranque 120");
+
+        money.award(200, contributions.applications(initiative).getFirst().id().toString(), money.today, 900);
+        phaseThree(royalties);
+        assertThat(counted()).containsExactlyInAnyOrder("Arranque 120", "Regalías 900");
+
+        phaseThree(royalties, row(120, "COP", null, ContributionStatus.APPLIED, "Arranque"));
+        assertThat(counted()).containsExactly("Regalías 900");
+    }
+
+    @Test
     void aRowThatSaysReceivedAddsNothingToTheReceiptsOfItsPledge() {
         phaseOne(pledge(120, "Arranque"), pledge(30, "Feria"));
         money.receive(id("Arranque"), 120);
@@ -288,7 +368,8 @@ class PledgeReplacementsTest {
     void aPledgeThatAnEarlierReleaseDroppedReturnsUnlessItWasRecordedAgain() {
         phaseOne(pledge(120, "Arranque"), pledge(30, "Feria"));
         phaseThree(office(18));
-        asDirector(() -> List.of(stored("Arranque"), stored("Feria")).forEach(contributions::drop));
+        money.asDirector(() -> List.of(stored("Arranque"), stored("Feria"))
+                .forEach(it -> context.getBean(FormContributions.class).drop(it, null)));
         money.pledge(30, "contributor", funder, "purpose", "A mano");
 
         phaseThree(office(18));
@@ -302,7 +383,8 @@ class PledgeReplacementsTest {
         phaseOne(pledge(120, "Arranque"));
         money.receive(id("Arranque"), 40);
         PledgeTerms row = received(120, "Sueldos").by(stored("Arranque").organisation(), money.today);
-        asDirector(() -> contributions.syncWithForm(initiative, null, "secure-resources", List.of(row)));
+        money.asDirector(() -> context.getBean(FormContributions.class)
+                .sync(initiative, null, "secure-resources", List.of(row), FormContributions.Effect.CORRECTION));
 
         phaseThree(received(120, "Sueldos"));
         assertThat(counted()).containsExactlyInAnyOrder("Arranque 120, received 40", "Sueldos 120, received 120");
@@ -316,7 +398,9 @@ class PledgeReplacementsTest {
         List<String> lost = List.of("Arranque", "Web", "Viajes", "Estudio", "Foro", "Ensayos");
         phaseOne(Stream.concat(lost.stream().map(it -> pledge(120, it)), Stream.of(pledge(30, "Feria")))
                 .toArray(Commitment[]::new));
-        asDirector(() -> contributions.of(initiative).forEach(contributions::drop));
+        money.asDirector(() -> contributions
+                .of(initiative)
+                .forEach(it -> context.getBean(FormContributions.class).drop(it, null)));
         storeRowAsAnEarlierRelease(office(18));
         money.pledge(30, "contributor", funder, "purpose", "A mano");
 
@@ -335,7 +419,7 @@ class PledgeReplacementsTest {
     void theUpgradeNamesADoubledPledgeBesideADroppedOneOfTheSameFunder() {
         phaseOne(pledge(120, "Arranque"), pledge(30, "Feria"));
         money.receive(id("Arranque"), 40);
-        asDirector(() -> contributions.drop(stored("Feria")));
+        money.asDirector(() -> context.getBean(FormContributions.class).drop(stored("Feria"), null));
         storeRowAsAnEarlierRelease(received(120, "Sueldos"));
 
         assertThat(todosAfterUpgrade())
@@ -359,15 +443,20 @@ class PledgeReplacementsTest {
                 .of(initiative)
                 .getFirst()
                 .organisation();
-        asDirector(() -> contributions.syncWithForm(
-                initiative, null, "secure-resources", List.of(row.by(organisation, money.today))));
+        money.asDirector(() -> context.getBean(FormContributions.class)
+                .sync(
+                        initiative,
+                        null,
+                        "secure-resources",
+                        List.of(row.by(organisation, money.today)),
+                        FormContributions.Effect.CORRECTION));
     }
 
     /** Runs the step for this initiative only, because other tests share the database. */
     private List<String> todosAfterUpgrade() {
         context.getBean(MiscountedPledges.class).find().stream()
                 .filter(it -> it.item().equals(JobItem.ofInitiative(initiative)))
-                .forEach(it -> asDirector(() -> {
+                .forEach(it -> money.asDirector(() -> {
                     context.getBean(InitiativeLocks.class).lock(initiative);
                     it.change().run();
                 }));
@@ -405,27 +494,20 @@ class PledgeReplacementsTest {
     }
 
     private void phaseOne(Commitment... commitments) {
-        asDirector(() -> phases.recordCommitments(initiative, List.of(commitments)));
+        money.asDirector(() ->
+                phases.recordCommitments(initiative, List.of(commitments), null, FormContributions.Effect.CORRECTION));
     }
 
     /** Returns the codes of the warnings. */
     private List<String> phaseThree(SecuredResource... rows) {
         RequestContextHolder.setRequestAttributes(new ServletRequestAttributes(new MockHttpServletRequest()));
         try {
-            asDirector(() -> phases.recordResources(initiative, List.of(rows)));
+            money.asDirector(
+                    () -> phases.recordResources(initiative, List.of(rows), FormContributions.Effect.CORRECTION));
             return PlausibilityWarnings.raised().stream().map(ApiWarning::code).toList();
         } finally {
             RequestContextHolder.resetRequestAttributes();
         }
-    }
-
-    private void asDirector(Runnable work) {
-        fixture.as(
-                money.stage.director(),
-                () -> fixture.inTransaction(() -> {
-                    work.run();
-                    return true;
-                }));
     }
 
     private Commitment pledge(int amount, String purpose) {
@@ -438,6 +520,19 @@ class PledgeReplacementsTest {
 
     private SecuredResource received(int amount, String purpose) {
         return row(amount, "COP", null, ContributionStatus.RECEIVED, purpose);
+    }
+
+    private SecuredResource since(LocalDate from, ContributionStatus status) {
+        return new SecuredResource(
+                funder,
+                ContributionSource.REGIONAL,
+                null,
+                new BigDecimal(150),
+                "COP",
+                status,
+                from,
+                from.plusYears(1),
+                "Sueldos");
     }
 
     private SecuredResource office(int value) {

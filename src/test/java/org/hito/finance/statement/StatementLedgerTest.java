@@ -105,7 +105,10 @@ class StatementLedgerTest {
                 "COP",
                 BigDecimal.TEN.pow(12),
                 List.of(),
-                null);
+                null,
+                null,
+                List.of(),
+                false);
     }
 
     private static StatementScope period(LocalDate from, LocalDate to) {
@@ -160,6 +163,7 @@ class StatementLedgerTest {
                     START.plusDays(step / 3),
                     BigDecimal.valueOf(Math.abs(change), scale),
                     "COP",
+                    null,
                     true,
                     "Concepto",
                     null,

@@ -167,6 +167,9 @@ class FundingCoverageTest {
                 false,
                 ended,
                 "record-contribution",
-                Instant.EPOCH);
+                Instant.EPOCH,
+                null,
+                null,
+                null);
     }
 }

@@ -157,6 +157,7 @@ class ProjectContributionRulesTest {
                 List.of(Deliverable.planned("d", "o", LocalDate.of(2030, 1, 1), LocalDate.of(2030, 2, 1))),
                 List.of(BudgetPart.planned(Purpose.EXECUTION, "uno", BigDecimal.TEN)),
                 List.of(),
+                List.of(),
                 List.of())));
         fixture.inTransaction(() -> {
             assessments.store(project, ASSESSED);

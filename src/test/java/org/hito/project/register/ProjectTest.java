@@ -61,6 +61,7 @@ class ProjectTest {
                         Deliverable.planned("d1", "o", DAY, DAY)),
                 List.of(),
                 List.of(),
+                List.of(),
                 List.of()));
 
         assertThat(project.deliverables())
@@ -192,6 +193,7 @@ class ProjectTest {
                         BudgetPart.planned(Purpose.EXECUTION, "uno", BigDecimal.valueOf(600)),
                         BudgetPart.planned(Purpose.EXECUTION, "dos", BigDecimal.valueOf(400)),
                         BudgetPart.planned(Purpose.CLOSING, null, BigDecimal.valueOf(50))),
+                List.of(),
                 List.of(),
                 List.of()));
     }

@@ -75,6 +75,7 @@ class FunderAuditFilterTest {
                 ZERO,
                 ONE,
                 ZERO,
+                ZERO,
                 List.of(share));
         FunderStatement statement = new FunderStatement(
                 null,
@@ -84,6 +85,7 @@ class FunderAuditFilterTest {
                 List.of(),
                 List.of(),
                 List.of(statementAccount),
+                List.of(),
                 List.of(),
                 List.of(),
                 List.of(),

@@ -123,7 +123,7 @@ class IssuedStatementTest {
         assertThat(JSON.readTree(file(next, "json")).path("differences")).hasSize(5);
         PdfUa.assertConforms(file(next, "pdf"));
         assertThat(DownloadedText.of(file(next, "pdf"))).contains("Olvidado");
-        assertThat(lastSheet(next, 0))
+        assertThat(lastSheet(next, 2))
                 .hasSizeGreaterThan(3)
                 .anyMatch(it -> it.toString().contains("Olvidado"));
         assertThat(differences()).isEmpty();
@@ -299,7 +299,7 @@ class IssuedStatementTest {
         money.receive(pledge, 2_000, "day", past);
         money.writeOff(200, pledge, 3_000);
 
-        Row row = lastSheet(issue(Map.of("from", money.today)), 1).get(1);
+        Row row = lastSheet(issue(Map.of("from", money.today)), 3).get(1);
         assertThat(IntStream.rangeClosed(2, 7)
                         .map(column -> row.getCell(column).asNumber().intValue()))
                 .as("agreed, written off, pledged, fulfilled, lapsed, outstanding")

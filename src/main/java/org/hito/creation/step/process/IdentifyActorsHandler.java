@@ -1,6 +1,7 @@
 package org.hito.creation.step.process;
 
 import java.util.Map;
+import org.hito.finance.contribution.FormContributions;
 import org.hito.form.FormSchema;
 import org.hito.form.ListIds;
 import org.hito.organisation.listing.ListedParticipants;
@@ -52,7 +53,8 @@ class IdentifyActorsHandler implements FormHandler<IdentifyActorsForm> {
         participants.apply(task, form, rowIds, rows -> {
             register.register(task.initiativeId(), rows);
             // A pledge's source follows from its actor's kind, and a need belongs to the actor that has its name.
-            stored.of(task, commitments).ifPresent(it -> commitments.record(task.initiativeId(), it));
+            stored.of(task, commitments)
+                    .ifPresent(it -> commitments.record(task.initiativeId(), it, FormContributions.Effect.CORRECTION));
         });
         return Map.of();
     }

@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
 import org.hito.creation.step.ReceivedMoneyRule;
+import org.hito.finance.contribution.FormContributions;
 import org.hito.finance.contribution.PhaseContributions;
 import org.hito.form.ListIds;
 import org.hito.organisation.listing.ListedParticipants;
@@ -68,13 +69,13 @@ class RecordCommitmentsHandler implements FormHandler<RecordCommitmentsForm> {
                     .ifPresent(
                             before -> money.permission(task.initiativeId(), formId(), promised(before), promised(form))
                                     .require());
-            record(task.initiativeId(), form);
+            record(task.initiativeId(), form, stored.effectOnPledges(task));
         });
         return Map.of();
     }
 
-    void record(UUID initiative, RecordCommitmentsForm form) {
-        contributions.recordCommitments(initiative, commitments(form));
+    void record(UUID initiative, RecordCommitmentsForm form, FormContributions.Effect effect) {
+        contributions.recordCommitments(initiative, commitments(form), null, effect);
         needs.of(initiative, form);
     }
 

@@ -24,6 +24,7 @@ record SecureResourcesForm(
             BigDecimal amount,
             String currency,
             ContributionStatus status,
+            @Nullable LocalDate decisionDue,
             @Nullable LocalDate from,
             LocalDate until,
             String purpose) {}

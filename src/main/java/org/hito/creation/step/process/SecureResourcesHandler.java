@@ -60,7 +60,11 @@ class SecureResourcesHandler implements FormHandler<SecureResourcesForm> {
                             before -> money.permission(task.initiativeId(), formId(), promised(before), promised(form))
                                     .require());
             contributions.recordResources(
-                    task.initiativeId(), form.yearlyBudget(), form.yearsCovered(), contributions(form, rowIds));
+                    task.initiativeId(),
+                    form.yearlyBudget(),
+                    form.yearsCovered(),
+                    contributions(form, rowIds),
+                    stored.effectOnPledges(task));
         });
         return Map.of();
     }
@@ -80,7 +84,8 @@ class SecureResourcesHandler implements FormHandler<SecureResourcesForm> {
                             row.from(),
                             row.until(),
                             row.purpose(),
-                            rowIds.ofCarried("cash", index));
+                            rowIds.ofCarried("cash", index),
+                            row.decisionDue());
                 });
         Stream<PhaseContributions.SecuredResource> inKind = stream(form.inKind())
                 .map(row -> new PhaseContributions.SecuredResource(

@@ -36,7 +36,8 @@ class ContributionApi {
     @GetMapping("/contributions")
     @Operation(
             summary = "List contributions, newest first",
-            description = "For the team and auditors. Withdrawn contributions are listed only with `status=WITHDRAWN`.")
+            description =
+                    "For the team and auditors. Withdrawn contributions are listed only with `status=WITHDRAWN`, and applications with `APPLIED` or `REFUSED`.")
     PageOf<ContributionJson> list(
             @RequestParam(required = false) @Nullable String initiative,
             @RequestParam(required = false) @Nullable String project,

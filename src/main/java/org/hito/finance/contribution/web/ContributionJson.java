@@ -27,15 +27,17 @@ import org.jspecify.annotations.Nullable;
  * @param received less what was refunded
  * @param spent its direct expenses
  * @param spentByProjects its share of its project's other expenses
- * @param balance received - spent - spentByProjects
+ * @param balance received - spent - spentByProjects - settledAtClosure
+ * @param settledAtClosure the cash that was returned or handed over when the initiative closed
  * @param outstanding what is still expected
  * @param firstDue the due date before it was first rescheduled, or null
+ * @param decisionDue the day on which its funder decides; null unless its status is APPLIED or REFUSED
  * @param annulled entered by mistake. Its status is WITHDRAWN, as is that of a pledge that was written off entirely
- * @param changes its corrections, reschedulings and write-offs, newest first; not in lists
+ * @param changes its corrections, amendments, reschedulings, write-offs, award and refusal, newest first; not in lists
  * @param settled how the outstanding part was settled when the initiative ended, or null
  * @param leftOver where the unspent money went at that time, or null
  * @param movements its receipts and expenses; not in lists
- * @param may the actions now open to the user: receive, spend, withdraw, reschedule, write-off, refund, transfer; not in lists
+ * @param may the actions now open to the user: receive, spend, withdraw, reschedule, write-off, refund, transfer, award, refuse; not in lists
  */
 public record ContributionJson(
         UUID id,
@@ -64,11 +66,13 @@ public record ContributionJson(
         BigDecimal additional,
         BigDecimal spent,
         BigDecimal spentByProjects,
+        BigDecimal settledAtClosure,
         BigDecimal balance,
         BigDecimal writtenOff,
         BigDecimal outstanding,
         LocalDate pledgedOn,
         @Nullable LocalDate firstDue,
+        @Nullable LocalDate decisionDue,
         boolean annulled,
         List<String> evidence,
         @Nullable ClosureOutcome settled,
@@ -166,11 +170,13 @@ public record ContributionJson(
                 it.additional(),
                 it.spent(),
                 balance.shared(),
+                balance.settled(),
                 balance.left(),
                 it.writtenOff(),
                 it.outstanding(),
                 it.day(),
                 it.firstDue(),
+                it.decisionDue(),
                 it.annulled(),
                 it.evidence(),
                 settled,

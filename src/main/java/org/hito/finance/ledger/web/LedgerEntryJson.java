@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param contribution null for a project's shared expense
  * @param project null for an entry of operations
  * @param cash false for a contribution in kind, whose amount is its value
+ * @param pesoValue what a project's expense in another currency counts against its releases; otherwise null
  * @param action the plan action that an expense pays for, or null
  * @param refund whether it returns money to the funder. It is a receipt with a negative amount
  * @param purpose what a shared expense was for
@@ -31,6 +32,7 @@ record LedgerEntryJson(
         LocalDate day,
         BigDecimal amount,
         String currency,
+        @Nullable BigDecimal pesoValue,
         @Nullable UUID contribution,
         @Nullable UUID project,
         UUID initiative,
@@ -63,6 +65,7 @@ record LedgerEntryJson(
                 it.day(),
                 it.amount(),
                 it.currency(),
+                it.pesoValue(),
                 it.contribution(),
                 it.project(),
                 it.initiative(),

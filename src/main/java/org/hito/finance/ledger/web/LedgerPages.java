@@ -87,6 +87,10 @@ class LedgerPages {
                 .filter(PageFilter.select("funds", "ledger.funds", LedgerFilter.Funds.values(), "ledger.funds"))
                 .filter(PageFilter.hidden("unassigned"))
                 .filter(PageFilter.checkbox("annulled", "ledger.annulled"))
+                .filter(
+                        initiative == null
+                                ? PageFilter.checkbox("trials", "ledger.trials")
+                                : PageFilter.hidden("trials"))
                 .filter(PageFilter.hidden("project"))
                 .filter(PageFilter.hidden("contribution"))
                 .records("movement", initiative, LedgerEntry::id)

@@ -17,6 +17,7 @@ import org.hito.finance.totals.Funding;
 import org.hito.finance.totals.FundingCoverage;
 import org.hito.finance.totals.FundingOfInitiative;
 import org.hito.finance.totals.FundingPeriods;
+import org.hito.initiative.Initiative;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.platform.Ids;
 import org.jspecify.annotations.Nullable;
@@ -52,6 +53,7 @@ class FundingApi {
      * @param plan the resource plan of phase III, or null
      * @param coverage in the plan's currency, without contributions to projects; null without a plan
      * @param sources promised, received and spent by currency and source, projects included
+     * @param applications the open and refused ones, which are in no total
      * @param services the amounts charged and paid for services, by currency; not part of the other totals
      * @param overdue by currency, the outstanding part of the operating pledges whose due date has passed
      */
@@ -61,15 +63,18 @@ class FundingApi {
             List<Funding.BySource> sources,
             List<ContributionJson> contributions,
             List<ContributionJson> late,
+            List<ContributionJson> applications,
             List<ServiceIncome> services,
             Map<String, BigDecimal> overdue) {}
 
     @GetMapping("/api/initiatives/{id}/funding")
     @Operation(
             summary = "Read the funding of an initiative",
-            description = "Councils and advisers get the totals; `contributions` and `late` are empty for them.")
+            description =
+                    "Councils and advisers get the totals; `contributions`, `late` and `applications` are empty for them.")
     FundingJson funding(@PathVariable String id) {
-        UUID initiative = access.visible(Ids.ofInitiative(id)).id();
+        Initiative visible = access.visible(Ids.ofInitiative(id));
+        UUID initiative = visible.id();
         Funding it = funding.of(initiative);
         return new FundingJson(
                 it.plan(),
@@ -77,6 +82,7 @@ class FundingApi {
                 it.sources(),
                 views.all(it.contributions()),
                 views.all(it.late()),
+                views.all(funding.applications(visible)),
                 chargeReader.of(initiative),
                 it.totals().stream().collect(Collectors.toMap(CurrencyTotals::currency, CurrencyTotals::overdue)));
     }

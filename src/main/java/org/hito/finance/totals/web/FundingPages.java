@@ -61,13 +61,17 @@ class FundingPages {
         List<ContributionJson> all = views.all(found.contributions());
         model.addAttribute("shown", frames.of(initiative));
         model.addAttribute("funding", found);
+        model.addAttribute("applications", views.all(funding.applications(initiative)));
         period.addTo(model, initiative, year);
         model.addAttribute(
                 "left",
                 initiative.status() == InitiativeStatus.CLOSED
                         ? all.stream()
-                                .filter(it ->
-                                        it.inKind() == null && it.balance().signum() > 0)
+                                .filter(it -> it.inKind() == null
+                                        && it.balance()
+                                                        .add(it.settledAtClosure())
+                                                        .signum()
+                                                > 0)
                                 .toList()
                         : List.of());
         model.addAttribute("services", chargeReader.of(initiative.id()));

@@ -4,6 +4,7 @@ import java.math.BigDecimal;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.hito.organisation.register.ActorKind;
 import org.hito.project.register.BudgetPart;
 import org.hito.project.register.BudgetPart.Purpose;
@@ -38,7 +39,14 @@ record FormulateProjectForm(
             ActorKind kind,
             PromisedContribution.Form form,
             BigDecimal amount,
-            String description) {}
+            String description,
+            @Nullable String status,
+            @Nullable LocalDate decisionDue) {
+
+        PromisedContribution contribution() {
+            return new PromisedContribution(contributor, kind, form, amount, description);
+        }
+    }
 
     record PartnerRow(String name, ActorKind kind, String part) {}
 
@@ -57,11 +65,15 @@ record FormulateProjectForm(
                         .toList(),
                 parts,
                 contributions.stream()
-                        .map(it -> new PromisedContribution(
-                                it.contributor(), it.kind(), it.form(), it.amount(), it.description()))
+                        .filter(it -> it.decisionDue() == null)
+                        .map(ContributionRow::contribution)
                         .toList(),
                 partners.stream()
                         .map(it -> new Partner(it.name(), it.kind(), it.part()))
+                        .toList(),
+                contributions.stream()
+                        .flatMap(row -> Stream.ofNullable(row.decisionDue())
+                                .map(day -> new Formulation.Application(row.contribution(), day)))
                         .toList());
     }
 }

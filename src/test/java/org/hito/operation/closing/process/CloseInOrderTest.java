@@ -153,6 +153,7 @@ class CloseInOrderTest {
                 null,
                 purpose,
                 List.of(),
+                null,
                 null);
     }
 

@@ -1,0 +1,12 @@
+package org.hito.finance.contribution;
+
+import java.math.BigDecimal;
+import java.time.LocalDate;
+import org.jspecify.annotations.Nullable;
+
+/** @param due if it is absent, that of the application, unless the award came later */
+record AwardApplicationForm(
+        LocalDate day,
+        BigDecimal amount,
+        @Nullable LocalDate due,
+        @Nullable String grounds) {}
