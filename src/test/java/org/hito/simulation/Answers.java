@@ -31,7 +31,7 @@ record Answers(Chamber chamber, String form, Map<String, ?> fixed) implements Sc
     private static final Set<String> EXPENSE_FORMS =
             Set.of("record-spending", "spend-contribution", "record-initiative-expense", "record-payment");
     private static final Set<String> FUTURE_DAYS =
-            Set.of("due", "dueOn", "end", "until", "by", "payBy", "followUpDue", "askOn");
+            Set.of("due", "dueOn", "end", "until", "by", "payBy", "followUpDue", "askOn", "decisionDue");
     private static final Set<String> FIRM_LISTS = Set.of("actors", "beneficiaries", "partners");
 
     /** Other choices are changed less often, because a form has many. */

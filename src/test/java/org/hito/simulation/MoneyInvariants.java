@@ -75,7 +75,9 @@ final class MoneyInvariants {
                     "outstanding",
                     oracle.outstanding(pledge),
                     "balance",
-                    oracle.balance(pledge));
+                    is("/leftOver/fate", "RETURNED_TO_GIVER", "HANDED_OVER").test(contribution)
+                            ? 0
+                            : oracle.balance(pledge));
             assertFigures(
                     "the pledge " + text(contribution, "/purpose"),
                     contribution,
@@ -111,15 +113,18 @@ final class MoneyInvariants {
         projects.forEach(this::assertSpending);
     }
 
-    /** The ledger does not list the values in pesos of expenses in other currencies. They can only add to the spending. */
+    /** An expense in another currency counts with its value in pesos, which one of an earlier release may lack. */
     private void assertSpending(JsonNode project) {
         Predicate<JsonNode> expenses =
                 is("/project", text(project, "/id")).and(is("/kind", "SPENT")).and(is("/cash", "true"));
-        long pesos = sum(expenses.and(is("/currency", "COP")));
+        long valued = ledger.stream()
+                .filter(expenses)
+                .mapToLong(it -> it.path("pesoValue").asLong(0))
+                .sum();
         long released = project.at("/budget/released").asLong();
         assertThat(project.at("/budget/spent").asLong())
                 .as("spent by %s", text(project, "/name"))
-                .isBetween(pesos, sum(expenses) == pesos ? pesos : Long.MAX_VALUE)
+                .isEqualTo(sum(expenses.and(is("/currency", "COP"))) + valued)
                 .as("spent by %s, against what was released", text(project, "/name"))
                 .isLessThanOrEqualTo(released);
     }

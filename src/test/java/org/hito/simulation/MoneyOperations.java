@@ -21,7 +21,11 @@ final class MoneyOperations {
             post("/contributions")
                     .form(
                             "record-contribution?initiative={initiative}",
-                            it -> Map.of("form", it.chamber.chance(85) ? "CASH" : "IN_KIND"))
+                            it -> Map.of(
+                                    "form",
+                                    it.chamber.chance(85) ? "CASH" : "IN_KIND",
+                                    "applied",
+                                    it.chamber.chance(20)))
                     .creates("contribution")
                     .weight(5)
                     .essential(),
@@ -49,6 +53,24 @@ final class MoneyOperations {
                     .form("record-spending?about={project}")
                     .creates("movement")
                     .weight(4),
+            post("/movements/{movement}/peso-value")
+                    .by(Who.TEAM)
+                    .where(
+                            "movement",
+                            is("/kind", "SPENT")
+                                    .and(is("/pesoValue", ""))
+                                    .and(is("/currency", "COP").negate()))
+                    .form("value-expense?about={movement}"),
+            post("/contributions/{application}/award")
+                    .with(it -> Map.of(
+                            "day",
+                            it.chamber.day(it.chamber.chance(70) ? 0 : -it.chamber.between(1, 40)),
+                            "amount",
+                            1_000_000L * it.chamber.between(1, 15)))
+                    .weight(2),
+            post("/contributions/{application}/refusal")
+                    .with(it -> Map.of("day", it.chamber.day(0), "grounds", it.grounds()))
+                    .offeredAs("refuse"),
             post(PLEDGE + "/refunds")
                     .where("contribution", HAS_BALANCE)
                     .with(MoneyOperations::refund)
@@ -88,6 +110,7 @@ final class MoneyOperations {
                             it.chamber.pick(List.of(
                                     Map.of("amount", 1_000_000L * it.chamber.between(1, 50)),
                                     Map.of("form", it.chamber.oneOf("CASH", "IN_KIND")),
+                                    Map.of("applied", true, "decisionDue", it.chamber.day(30)),
                                     Map.of(
                                             "contributor",
                                             it.chamber.pick(

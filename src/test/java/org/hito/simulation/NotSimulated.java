@@ -24,7 +24,6 @@ final class NotSimulated {
             Map.entry(
                     "/model-releases/\\{}/(drafts|files|remove-file)",
                     "each takes seconds, and gives the same draft as an upload"),
-            Map.entry("/movements/\\{}/peso-value", "only an expense of an earlier release lacks its value in pesos"),
             Map.entry("/task-groups(/.*)?", "generated models assign their steps to roles only"),
             Map.entry(
                     "/firm/.*|/contacts/.*|/actors/\\{}/(contacts|earlier-contacts/erase)|/initiatives/\\{}/agreement/signatures/\\{}",

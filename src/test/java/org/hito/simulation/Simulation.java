@@ -48,6 +48,7 @@ public final class Simulation {
     private final RevisionInvariant revisions;
     private final RecordedVoteInvariants recordedVotes;
     private final OwnWordsInvariant ownWords;
+    private final PastStatementInvariant pastStatements;
     private final EngineInvariants engine;
     private final ApprovalInvariants approvals;
     private final Races races;
@@ -72,6 +73,7 @@ public final class Simulation {
         this.revisions = new RevisionInvariant(chamber);
         this.recordedVotes = new RecordedVoteInvariants(chamber, context);
         this.ownWords = new OwnWordsInvariant(chamber, context);
+        this.pastStatements = new PastStatementInvariant(chamber, context);
         this.approvals = new ApprovalInvariants(chamber, context);
         this.races = new Races(chamber, tasks, corrections, coverage);
         this.pairsPerTurn = pairsPerTurn;
@@ -138,9 +140,11 @@ public final class Simulation {
             }
             time.pass(chamber.chance(88) ? chamber.between(1, 6) : chamber.between(15, 70));
             engine.check();
+            pastStatements.check();
         }
         checkAllMoney();
         new Progress(chamber, time, engine::check).check();
+        pastStatements.check();
         checkAllMoney();
         approvals.check();
         revisions.check();

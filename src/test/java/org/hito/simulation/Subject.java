@@ -19,6 +19,7 @@ record Subject(String list, String items, String id, String resource) {
             listed("initiative", "/initiatives", OF_INITIATIVE),
             listed("project", "/projects", "/projects/{project}"),
             listed("contribution", "/contributions", "/contributions/{contribution}"),
+            listed("application", "/contributions?status=APPLIED", "/contributions/{application}"),
             listed("movement", "/movements", ""),
             listed("round", "/rounds", "/rounds/{round}"),
             listed("session", "/sessions", "/sessions/{session}"),

@@ -33,7 +33,7 @@ final class Bookkeeper {
     private final TrueBooks books;
     private final Random random;
     private final List<String> funders;
-    private final String project;
+    final String project;
     private boolean projectEnded;
 
     Bookkeeper(MoneyFixture money, TrueBooks books, Random random) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.sql.SQLException;
 import java.util.Random;
 import java.util.stream.IntStream;
+import org.hito.creation.phase.CreationFixture;
 import org.hito.finance.MoneyFixture;
 import org.hito.testing.AtDepth;
 import org.hito.testing.Depth;
@@ -49,6 +50,9 @@ class TrueBooksIT {
         TrueBooks books = new TrueBooks(random, money.today.getYear() - 2);
         Bookkeeper bookkeeper = new Bookkeeper(money, books, random);
 
+        AgencyBooks agency = new AgencyBooks(money, new MoneyFixture(context), books.october, random);
+
+        agency.enter(bookkeeper.project);
         bookkeeper.work();
 
         for (TrueBooks.Fund fund : TrueBooks.Fund.values()) {
@@ -61,6 +65,18 @@ class TrueBooksIT {
                     .as("seed %d, %s, after %s", seed, fund, bookkeeper.log)
                     .isEqualTo(books.figures(fund));
         }
+        assertThat(money.get("/api/projects/" + bookkeeper.project)
+                        .at("/budget/spent")
+                        .asLong())
+                .isEqualTo(books.figures(TrueBooks.Fund.PROJECT).spent() + agency.pesoValues());
+
+        agency.close();
+
+        agency.assertStatements(money.bean(CreationFixture.class).person("auditor", "AUDITOR"));
+        bookkeeper.pledges.forEach((fund, id) -> assertThat(
+                        money.contribution(id).path("settledAtClosure").asLong())
+                .as("left at the closure, of %s", fund)
+                .isEqualTo(books.figures(fund).balance()));
         assertThat(money.differences()).isEmpty();
     }
 }
