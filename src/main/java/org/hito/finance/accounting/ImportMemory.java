@@ -50,8 +50,7 @@ class ImportMemory {
                     report.batch(),
                     upload.mapping().sheet().layout(),
                     json.writeValueAsString(RememberedAnswers.of(upload.mapping(), file)),
-                    sources,
-                    lastDay,
+                    sources, compared.stream().map(EntryValues::day).min(Comparator.naturalOrder()).orElse(null), lastDay,
                     agreed));
         }
     }

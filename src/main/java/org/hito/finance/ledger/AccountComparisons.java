@@ -28,7 +28,8 @@ public class AccountComparisons {
      * @param batch null if nothing was new
      * @param answers as JSON
      * @param sources the contributions and projects of the file's rows
-     * @param lastDay null if the file proves nothing
+     * @param firstDay that of its earliest row
+ * @param lastDay null if the file proves nothing
      * @param agreed whether no difference was left
      */
     public record ComparedFile(
@@ -36,7 +37,7 @@ public class AccountComparisons {
             @Nullable UUID batch,
             String layout,
             String answers,
-            Set<UUID> sources,
+            Set<UUID> sources, @Nullable LocalDate firstDay,
             @Nullable LocalDate lastDay,
             boolean agreed) {}
 
@@ -58,6 +59,15 @@ FROM (SELECT DISTINCT ON (source) source, c.initiative, c.last_day, c.agreed, c.
   ORDER BY source, c.last_day DESC, c.number DESC) latest
 """.formatted(Annulments.annulledAfter(LedgerEntry.TYPE, "m.id", "latest.at"), IN_FORCE);
 
+    /** For the cash entries up to a day: whether the latest file of each one's period agreed, or null if no file had that period. */
+    private static final String BY_ENTRY = """
+            SELECT DISTINCT (SELECT c.agreed FROM finance_comparison c
+                WHERE c.initiative = m.initiative AND coalesce(m.contribution, m.project) = ANY (c.sources)
+                  AND m.day BETWEEN coalesce(c.first_day, c.last_day) AND c.last_day AND %s ORDER BY c.number DESC LIMIT 1)
+            FROM finance_movement m
+            WHERE m.initiative = ANY (:initiatives) AND (:all OR m.contribution = ANY (:sources)) AND m.cash AND m.day <= :day
+            """.formatted(IN_FORCE);
+
     private final JdbcClient jdbc;
     private final MessageSource texts;
     private final DateFormatter dates;
@@ -73,11 +83,11 @@ FROM (SELECT DISTINCT ON (source) source, c.initiative, c.last_day, c.agreed, c.
     /** The caller holds the initiative's import lock. A file that added nothing counts as long as the last import of its layout does. */
     public void add(ComparedFile file) {
         jdbc.sql("""
-INSERT INTO finance_comparison (id, initiative, number, batch, layout, answers, sources, last_day, agreed, at)
+INSERT INTO finance_comparison (id, initiative, number, batch, layout, answers, sources, first_day, last_day, agreed, at)
 VALUES (:id, :initiative, (SELECT count(*) + 1 FROM finance_comparison WHERE initiative = :initiative),
   coalesce(CAST(:batch AS uuid), (SELECT c.batch FROM finance_comparison c
     WHERE c.initiative = :initiative AND c.layout = :layout AND %s ORDER BY c.number DESC LIMIT 1)),
-  :layout, :answers, :sources, :lastDay, :agreed, :at)
+  :layout, :answers, :sources, :firstDay, :lastDay, :agreed, :at)
 """.formatted(IN_FORCE))
                 .param("id", UUID.randomUUID())
                 .param("initiative", file.initiative())
@@ -85,7 +95,7 @@ VALUES (:id, :initiative, (SELECT count(*) + 1 FROM finance_comparison WHERE ini
                 .param("layout", file.layout())
                 .param("answers", file.answers())
                 .param("sources", file.sources().toArray(UUID[]::new))
-                .param("lastDay", file.lastDay())
+                .param("firstDay", file.firstDay()).param("lastDay", file.lastDay())
                 .param("agreed", file.agreed())
                 .param("at", Timestamp.from(clock.instant()))
                 .update();
@@ -106,7 +116,7 @@ VALUES (:id, :initiative, (SELECT count(*) + 1 FROM finance_comparison WHERE ini
         return all.stream()
                 .map(Compared::lastDay)
                 .max(Comparator.naturalOrder())
-                .map(it -> sentence("ledger.compared", it, all));
+                .map(it -> sentence("ledger.compared", it, all, byEntry(List.of(initiative), List.of(), it)));
     }
 
     /** A sentence for a statement, with the earliest day of its contributions. Empty if none was compared. */
@@ -116,22 +126,29 @@ VALUES (:id, :initiative, (SELECT count(*) + 1 FROM finance_comparison WHERE ini
                 .map(Compared::lastDay)
                 .min(Comparator.naturalOrder())
                 .map(it -> sentence(
-                        all.size() < contributions.size() ? "ledger.compared.partly" : "ledger.compared", it, all));
+                        all.size() < contributions.size() ? "ledger.compared.partly" : "ledger.compared", it, all, byEntry(initiatives, contributions, it)));
     }
 
     private List<Compared> compared(List<UUID> initiatives, List<UUID> sources) {
-        return jdbc.sql(BY_SOURCE)
-                .param("initiatives", initiatives.toArray(UUID[]::new))
-                .param("all", sources.isEmpty())
-                .param("sources", sources.toArray(UUID[]::new))
-                .query(Rows.of(Compared.class))
-                .list();
+        return select(BY_SOURCE, initiatives, sources).query(Rows.of(Compared.class)).list();
     }
 
-    private String sentence(String key, LocalDate day, List<Compared> all) {
+    private List<Optional<Boolean>> byEntry(List<UUID> initiatives, List<UUID> sources, LocalDate day) {
+        return select(BY_ENTRY, initiatives, sources).param("day", day).query((row, _) -> Optional.ofNullable(row.getObject(1, Boolean.class))).list();
+    }
+
+    private JdbcClient.StatementSpec select(String sql, List<UUID> initiatives, List<UUID> sources) {
+        return jdbc.sql(sql)
+                .param("initiatives", initiatives.toArray(UUID[]::new))
+                .param("all", sources.isEmpty())
+                .param("sources", sources.toArray(UUID[]::new));
+    }
+
+    private String sentence(String key, LocalDate day, List<Compared> all, List<Optional<Boolean>> entries) {
         return Stream.of(
                         key,
-                        all.stream().allMatch(Compared::agreed) ? "" : "ledger.compared.differences",
+                        entries.contains(Optional.<Boolean>empty()) ? "ledger.compared.gaps" : "",
+ all.stream().allMatch(Compared::agreed) && !entries.contains(Optional.of(false)) ? "" : "ledger.compared.differences",
                         all.stream().anyMatch(Compared::changed)
                                 ? "ledger.compared.changed"
                                 : "ledger.compared.unchanged")

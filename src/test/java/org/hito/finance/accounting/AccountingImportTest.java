@@ -1,5 +1,6 @@
 package org.hito.finance.accounting;
 
+import java.time.LocalDate;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.get;
 import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.multipart;
@@ -269,6 +270,20 @@ class AccountingImportTest {
         redirect(MockMvcRequestBuilders.post(page + "/confirm"));
 
         assertThat(entries()).isEqualTo(2);
+    }
+
+    @Test
+    void aFileProvesOnlyItsOwnPeriod() {
+        LocalDate earlier = money.today.minusDays(60);
+        money.receive(pledge, 30, "day", earlier);
+        String file = "Fecha;Aportante;Ingreso\n%s;" + contributor() + ";%d\n";
+        List<String> pages = List.of(imports.replace("/imports", ""), "/actors/" + money.contribution(pledge).at("/organisation/id").asString() + "/statement");
+
+        confirm(200, answered(file.formatted(money.today, 70), ""));
+        pages.forEach(it -> assertThat(money.page(it)).contains("No consta que se hayan comparado todos"));
+
+        confirm(200, answered(file.formatted(earlier, 30), ""));
+        pages.forEach(it -> assertThat(money.page(it)).contains("Se comparó con la contabilidad").doesNotContain("No consta que"));
     }
 
     @Test
