@@ -168,6 +168,16 @@ class OnePaymentOnceTest {
     }
 
     @Test
+    void aRowIsTheTransferOfItsDayRatherThanAnEqualExpenseOfAnother() {
+        money.spend(old, 4, "day", money.today.minusDays(5));
+        giveBack(200, "transfers", 4, Map.of("to", newAgreement()));
+
+        JsonNode preview = money.upload(HEADINGS + row(3, "NC-1;;Traslado;;4"), "contribution:" + old);
+
+        assertThat(outcomes(preview)).containsExactly("RECORDED");
+    }
+
+    @Test
     void aTransferReplacesBothOfItsImportedRows() {
         String next = newAgreement();
         money.confirm(money.upload(HEADINGS + row(3, "NC-1;;Traslado;;4"), "contribution:" + old));
