@@ -31,7 +31,7 @@ record CellAnswer(
     /** How an answer differs from its cell. These are the codes of the warnings. */
     enum Note {
         ROUNDED,
-        MERGED_NUMBER,
+        
         PERIOD_START,
         PERIOD_END,
         FIRST_CHAIN_LINK,
@@ -76,6 +76,9 @@ record CellAnswer(
         if (source.text().contains("%") && !unit.contains("%")) {
             return new CellAnswer(source, List.of(), "creation.arrival.sheet.percentage", null);
         }
+        if (source.cell().copy()) {
+            return new CellAnswer(source, List.of(), "past.problem.merged", null);
+        }
         Reading<BigDecimal> reading = source.numbers().get().read(source.cell(), unit);
         BigDecimal number = reading.value();
         // The text is not passed on, because the form would read it by another convention than its column's.
@@ -83,7 +86,7 @@ record CellAnswer(
             return empty(source, reading.error());
         }
         Note rounded = reading.rounded() ? Note.ROUNDED : null;
-        return value(source, number.toPlainString(), source.cell().copy() ? Note.MERGED_NUMBER : rounded);
+        return value(source, number.toPlainString(), rounded);
     }
 
     /** The currency that the row chooses for an amount, or else the field's own currency or unit. */

@@ -202,8 +202,8 @@ class InitiativeImporterTest {
 
         JsonNode read = read("", file("aportes.xlsx", content.toByteArray()));
 
-        assertThat(column(read, "cash", "amount")).containsExactly("500", "500");
-        assertThat(codes(read)).containsExactly("MERGED_NUMBER");
+        assertThat(column(read, "cash", "amount")).containsOnlyOnce("500");
+ assertThat(read.path("problems").toString()).contains("celdas combinadas");
     }
 
     @Test
