@@ -92,17 +92,20 @@ public class TaskHolders {
 
     /** Replaces the task's audience and deletes its draft. */
     void changeAudience(String id, Collection<String> keys) {
-        changeAudience(id, keys, Set.of());
+        changeAudience(id, keys, Set.of(), false);
     }
 
-    /** @param remaining the people who keep their claim and their draft */
-    public void changeAudience(String id, Collection<String> keys, Set<UUID> remaining) {
+    /**
+     * @param remaining the people who keep their claim and their draft
+     * @param shared whether one of them had the task before, so that the draft is theirs too
+     */
+    public void changeAudience(String id, Collection<String> keys, Set<UUID> remaining, boolean shared) {
         jdbc.sql("""
                         WITH before AS (DELETE FROM inbox_audience WHERE task = :task AND key <> ALL (:keys)),
                           remembered AS (INSERT INTO inbox_former_audience (task, keys)
                             VALUES (:task, ARRAY(SELECT key FROM inbox_audience WHERE task = :task)) ON CONFLICT DO NOTHING),
                           untaken AS (UPDATE inbox_task SET assignee = NULL WHERE id = :task AND assignee <> ALL (:remaining)),
-                          undrafted AS (DELETE FROM inbox_draft WHERE task = :task AND saved_by <> ALL (:remaining))
+                          undrafted AS (DELETE FROM inbox_draft WHERE task = :task AND NOT :shared AND saved_by <> ALL (:remaining))
                         INSERT INTO inbox_audience (task, key, due, process, project)
                         SELECT id, wanted, CASE WHEN state = 'OPEN' AND NOT held THEN due_order END,
                           CASE WHEN project IS NOT NULL THEN process END, project
@@ -110,7 +113,7 @@ public class TaskHolders {
                         ON CONFLICT DO NOTHING
                         """)
                 .param("task", id)
-                .param("remaining", remaining.toArray(UUID[]::new))
+                .param("remaining", remaining.toArray(UUID[]::new)).param("shared", shared)
                 .param("keys", keys.toArray(String[]::new))
                 .update();
     }

@@ -136,7 +136,7 @@ class ChamberStepsIT extends ReleaseTestBase {
 
         api(admin, 200, change(group, colleague));
         api(lawyer, 404, get("/api" + task));
-        assertThat(page(colleague, task)).contains("name=\"opinion\"").doesNotContain("Mi borrador");
+        assertThat(page(colleague, task)).as("the draft that they shared").contains("Mi borrador");
 
         api(admin, 204, delete(group));
         assertThat(creation.openSteps(stage)).containsExactly(REVIEW);

@@ -1,5 +1,6 @@
 package org.hito.workflow.task.routing;
 
+import java.util.Collections;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.HashSet;
@@ -223,7 +224,7 @@ public class TaskProjection implements TaskWatcher {
         Set<UUID> holders = router.holders(audience);
         Set<UUID> notified = router.holders(previous);
         events.publishEvent(new TaskWithdrawn(row, holders));
-        taskHolders.changeAudience(row.id(), audience, holders);
+        taskHolders.changeAudience(row.id(), audience, holders, !Collections.disjoint(holders, notified));
         auditLog.record(TaskRecords.entry(
                 row,
                 row.routing() == TaskRow.Routing.FALLBACK
