@@ -14,11 +14,13 @@ import tools.jackson.databind.JsonNode;
 /** Checks that no statement of a past period changes, except through a correction, a backdated entry or a trial's marking. */
 final class PastStatementInvariant {
 
-    /** Reopening a project undoes its cancellation, so it is a correction too. */
+    /** Reopening a project undoes its cancellation, and a row that makes a pledge an application says that it was none. Both are corrections. */
     private static final String EXCUSED = """
             SELECT substr(e.stream, 12) FROM audit_entry e JOIN audit_value v USING (stream, seq), audit_readable(v.data) d
             WHERE e.stream LIKE 'initiative:%' AND e.seq > coalesce((CAST(:heads AS jsonb) ->> e.stream)::bigint, 0)
               AND (e.event ~ '[.-](corrected|annulled|marked-as-trial)$' OR e.event = 'project.reopened'
+                OR e.event = 'actor.contribution-changed' AND d ->> 'application' = 'OPEN'
+                OR e.event = 'actor.contribution-dropped' AND left(d ->> 'withdrawnAt', 10) <= :day
                 OR e.event ~ '(contribution-(received|spent|refunded)|money-spent)$' AND coalesce(d ->> 'day', d ->> 'spentOn') <= :day
                 OR e.event IN ('actor.contribution-recorded', 'actor.application-awarded') AND d ->> 'pledgedOn' <= :day
                 OR e.event LIKE 'actor.contribution-%' AND d -> 'receivedAs' -> 0 ->> 'day' <= :day)

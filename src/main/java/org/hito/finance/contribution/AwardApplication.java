@@ -74,10 +74,13 @@ class AwardApplication implements FormCommand<Contribution, Contribution> {
                 .objectNode()
                 .put("day", calendar.today().toString())
                 .put("amount", application.amount());
-        Optional.ofNullable(application.due())
-                .filter(it -> !calendar.past(it))
-                .ifPresent(it -> data.put("due", it.toString()));
+        stillDue(application).ifPresent(it -> data.put("due", it.toString()));
         return new FormPrefill(data, Map.of(), application.currency());
+    }
+
+    /** A day that has come by the award would make the pledge overdue at once. */
+    private Optional<LocalDate> stillDue(Contribution application) {
+        return Optional.ofNullable(application.due()).filter(calendar.today()::isBefore);
     }
 
     @Override
@@ -90,7 +93,7 @@ class AwardApplication implements FormCommand<Contribution, Contribution> {
         AwardApplicationForm form =
                 input.validate(AwardApplicationForm.class, answers -> answers.notInFuture("day", calendar));
         LocalDate due = Optional.ofNullable(form.due())
-                .or(() -> Optional.ofNullable(application.due()).filter(form.day()::isBefore))
+                .or(() -> stillDue(application))
                 .orElse(null);
         warnings.checkAward(application.amount(), form.amount(), application.currency());
         warnings.checkDates(form.day(), due);

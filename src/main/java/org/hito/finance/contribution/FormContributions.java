@@ -92,12 +92,12 @@ public class FormContributions {
                 new ArrayList<>(table.enteredInForm(initiative, project, form)), new ArrayList<>(submitted));
         BiConsumer<PledgeTerms, Contribution> keep = (_, _) -> {};
         BiConsumer<PledgeTerms, Contribution> change = (row, it) -> change(it, form, row, effect);
-        BiPredicate<PledgeTerms, Contribution> fits = (row, it) -> mayChange(it, row, effect);
-        BiPredicate<PledgeTerms, Contribution> decided =
-                (row, it) -> row.applied() && it.decided() && row.resembles(it);
+        BiConsumer<PledgeTerms, Contribution> ask = (_, it) -> warnings.askAboutDecided(it);
+        BiPredicate<PledgeTerms, Contribution> fits = (row, it) -> row.applied() ? !it.decided() : !it.applied();
+        BiPredicate<PledgeTerms, Contribution> undoes = (row, it) -> it.decided() && row.resembles(it) && (row.applied() || it.applied());
+        match(left, undoes.and((row, it) -> row.purpose().equals(it.purpose())), ask);
         match(left, editedSince(form, left.stored()), keep);
         match(left, PledgeTerms::hasSameTerms, (row, it) -> markReceived(it, form, row));
-        match(left, decided.and((row, it) -> row.purpose().equals(it.purpose())), keep);
         match(left, fits.and(PledgeTerms::corrects), change);
         match(left, fits.and((row, it) -> row.withSource(it.source()).corrects(it)), change);
         if (!left.rows().isEmpty()) {
@@ -108,7 +108,7 @@ public class FormContributions {
                             .or((row, it) -> row.withSource(it.source()).hasSameTerms(it)),
                     keep);
         }
-        match(left, decided.and((_, it) -> !it.applied()), keep);
+        match(left, undoes.and((_, it) -> !it.applied()), ask);
         // A contribution that cannot be dropped would count beside its reworded row.
         match(
                 left,
@@ -130,14 +130,6 @@ public class FormContributions {
             });
             return found.isPresent();
         });
-    }
-
-    /** Only a correction turns a pledge into an application. Otherwise the one ends today and the other begins. */
-    private boolean mayChange(Contribution it, PledgeTerms row, Effect effect) {
-        if (!row.applied()) {
-            return !it.applied();
-        }
-        return !it.decided() && (it.applied() || effect == Effect.CORRECTION || isUsed(it));
     }
 
     /** Whether a row has the terms that a contribution had until a user changed it. Phase I derives the source from a kind that can change. */
@@ -180,7 +172,7 @@ public class FormContributions {
     /** Makes a contribution that of another form's row, from today on. It keeps its id, movements, write-offs and files. */
     void handOver(Contribution it, String form, PledgeTerms row) {
         table.moveToForm(it.id(), form);
-        change(it, form, row.withEvidence(it.evidence()), Effect.AMENDMENT);
+        change(it, form, row, Effect.AMENDMENT);
     }
 
     /** @param since the past day from which other money takes its place; null for today */
@@ -199,7 +191,10 @@ public class FormContributions {
                         || before.writtenOff().signum() > 0)) {
             throw before.noApplication();
         }
-        PledgeTerms terms = row.withAmount(row.amount().max(lowestAmount(before)));
+        PledgeTerms terms = row.withAmount(row.amount().max(lowestAmount(before))).completedFrom(before);
+        if (before.project() != null && terms.hasSameTerms(before)) {
+            return;
+        }
         if (!before.applied()) {
             closedYearGuard.requireOpen(
                     before.initiative(),
@@ -209,7 +204,7 @@ public class FormContributions {
         }
         table.change(before.id(), terms);
 
-        // A receipt that the form itself declared is a fact of the past, which can only be corrected.
+        // A receipt that the form itself declared can only be corrected. So can a pledge that was only ever applied for.
         boolean corrected =
                 applyReceivedStatus(before, contributions.get(before.id()), form, terms) && before.hasReceipts();
         Contribution after = contributions.get(before.id());

@@ -1,5 +1,6 @@
 package org.hito.finance.contribution;
 
+import org.hito.finance.ledger.MoneyEntryWarnings;
 import java.math.BigDecimal;
 import java.time.Clock;
 import java.time.LocalDate;
@@ -49,6 +50,7 @@ class MovementRecorder {
     private final ExpenseActions actions;
     private final LateEntries lateEntries;
     private final PesoValues pesoValues;
+ private final MoneyEntryWarnings entryWarnings;
 
     MovementRecorder(
             Contributions contributions,
@@ -64,7 +66,7 @@ class MovementRecorder {
             Clock clock,
             ExpenseActions actions,
             LateEntries lateEntries,
-            PesoValues pesoValues) {
+            PesoValues pesoValues, MoneyEntryWarnings entryWarnings) {
         this.contributions = contributions;
         this.table = table;
         this.spendings = spendings;
@@ -79,6 +81,7 @@ class MovementRecorder {
         this.actions = actions;
         this.lateEntries = lateEntries;
         this.pesoValues = pesoValues;
+ this.entryWarnings = entryWarnings;
     }
 
     /** Proposes today and this amount. */
@@ -139,6 +142,7 @@ class MovementRecorder {
         }
         auditLog.record(auditLog.moved(contribution, it).evidence(evidence));
         if (pesoValue != null) {
+ entryWarnings.checkPesoValue(it.amount(), contribution.currency(), pesoValue);
             UUID project = Objects.requireNonNull(contribution.project());
             pesoValues.add(
                     contribution.initiative(),

@@ -1,5 +1,7 @@
 package org.hito.finance.contribution;
 
+import java.time.LocalDate;
+import org.jspecify.annotations.Nullable;
 import static org.hito.finance.contribution.PhaseContributions.OF_PHASE_ONE;
 import static org.hito.finance.contribution.PhaseContributions.OF_PHASE_THREE;
 
@@ -217,9 +219,7 @@ class PledgeReplacements {
             listed.dropUnused(unlisted);
             matches.stream()
                     .filter(it -> it.pledge().stored() != null && !it.pledge().hasReceipts())
-                    .forEach(it -> listed.drop(
-                            stored(it.pledge()),
-                            it.row().stored() == null ? dated(it.row(), matches).pledgedOn() : null));
+                    .forEach(it -> listed.drop(stored(it.pledge()), replacedOn(it, matches)));
             pledges.forEach(this::restore);
         }
 
@@ -230,6 +230,14 @@ class PledgeReplacements {
                     .map(it -> it.pledge().stored())
                     .anyMatch(it -> it == null || calendar.past(calendar.dayOf(it.promisedAt())));
             return replaces && !row.terms().received() ? row.terms().on(null) : row.terms();
+        }
+
+        /** Null for today. What turns out to be an application was never pledged. */
+        private @Nullable LocalDate replacedOn(Match<FormPledge> match, List<Match<FormPledge>> matches) {
+            if (match.row().terms().applied()) {
+                return stored(match.pledge()).day();
+            }
+            return match.row().stored() == null ? dated(match.row(), matches).pledgedOn() : null;
         }
 
         /** A row with receipts keeps its pledge. If the row is gone, the pledge gets the receipts. */

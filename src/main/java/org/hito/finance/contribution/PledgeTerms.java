@@ -162,18 +162,19 @@ public record PledgeTerms(
     }
 
     PledgeTerms withAmount(BigDecimal other) {
-        return with(source, other, evidence);
+        return with(source, other);
     }
 
-    PledgeTerms withEvidence(List<String> documents) {
-        return with(source, amount, documents);
+    /** Keeps what a row cannot say: the files and, for a project, the due date. */
+    PledgeTerms completedFrom(Contribution stored) {
+        return new PledgeTerms(organisation, source, inKind, measure, amount, currency, told, stored.project() == null ? due : stored.due(), from, until, purpose, stored.evidence(), pledgedOn, decisionDue);
     }
 
     PledgeTerms withSource(ContributionSource other) {
-        return with(other, amount, evidence);
+        return with(other, amount);
     }
 
-    private PledgeTerms with(ContributionSource otherSource, BigDecimal otherAmount, List<String> documents) {
+    private PledgeTerms with(ContributionSource otherSource, BigDecimal otherAmount) {
         return new PledgeTerms(
                 organisation,
                 otherSource,
@@ -185,9 +186,7 @@ public record PledgeTerms(
                 due,
                 from,
                 until,
-                purpose,
-                documents,
-                pledgedOn,
+                purpose, evidence, pledgedOn,
                 decisionDue);
     }
 

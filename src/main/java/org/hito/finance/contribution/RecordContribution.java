@@ -1,5 +1,6 @@
 package org.hito.finance.contribution;
 
+import org.hito.command.Redirect;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -103,6 +104,11 @@ public class RecordContribution implements FormCommand<SelectableInitiatives, Co
                 .on(Objects.requireNonNullElseGet(form.pledgedOn(), calendar::today))
                 .appliedFor(form.decisionDue());
         return contributions.pledge(initiative, form.projectId(), FORM, pledgeTerms, form.grounds());
+    }
+
+    @Override
+    public Redirect redirect(SelectableInitiatives initiatives, Contribution recorded, Redirect standard) {
+        return recorded.applied() ? standard.notice("funding.application.recorded") : standard;
     }
 
     @Override

@@ -79,6 +79,13 @@ public class MoneyEntryWarnings {
                 .ifPresent(usual -> compare(amount, usual, currency));
     }
 
+    /** A dollar or a euro is worth thousands of pesos, so a smaller number was mistyped or swapped with the amount. */
+    public void checkPesoValue(BigDecimal amount, String currency, BigDecimal pesos) {
+        if (pesos.compareTo(amount) <= 0) {
+            plausibilityWarnings.raise("PESO_VALUE_TOO_LOW", amounts.of(amount, currency), amounts.of(pesos, Spendings.CURRENCY));
+        }
+    }
+
     public void checkAward(BigDecimal applied, BigDecimal awarded, String currency) {
         if (awarded.compareTo(applied) > 0) {
             plausibilityWarnings.raise(

@@ -1,5 +1,6 @@
 package org.hito.project.document;
 
+import java.util.Optional;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.ArrayList;
@@ -40,11 +41,8 @@ public class GateFactTexts {
         List<Fact> lines = new ArrayList<>();
         lines.add(money("budget", facts.budget()));
         lines.add(fact("pledged", pledged(facts)));
-        if (!facts.pledgedInOtherCurrencies().isEmpty() && facts.budget().signum() > 0) {
-            BigDecimal percent = facts.pledged().movePointRight(2).divide(facts.budget(), 0, RoundingMode.DOWN);
-            lines.add(fact("pesos", texts.text("gate.fact.pesos.value", amounts.number(percent))));
-        }
-        lines.add(money("received", facts.received()));
+        pesosAlone(facts).ifPresent(lines::add);
+lines.add(money("received", facts.received()));
         lines.add(money("released", facts.releasedBefore()));
         lines.add(money("spent", facts.spent()));
         if (facts.unfunded().signum() > 0) {
@@ -63,6 +61,15 @@ public class GateFactTexts {
         }
         facts.results().forEach(it -> lines.add(new Fact(it.indicator(), result(it))));
         return lines;
+    }
+
+    /** What the pledges in pesos cover, if there are others too. */
+    Optional<Fact> pesosAlone(GateFacts facts) {
+        if (facts.pledgedInOtherCurrencies().isEmpty() || facts.budget().signum() == 0) {
+            return Optional.empty();
+        }
+        BigDecimal percent = facts.pledged().movePointRight(2).divide(facts.budget(), 0, RoundingMode.DOWN);
+        return Optional.of(fact("pesos", texts.text("gate.fact.pesos.value", amounts.number(percent))));
     }
 
     public List<Rating> ratings(Assessment assessment, List<GateWarning> warnings) {

@@ -85,7 +85,9 @@ public class GateFindings {
 
     /** The briefing for a council or for advisers, who read the warnings but only the totals of their sheet. */
     String forSubmission(Project project) {
-        List<String> lines = assessment(project, bases.of(project));
+        GateBasis basis = bases.of(project);
+ List<String> lines = assessment(project, basis);
+ factTexts.pesosAlone(basis.facts()).ifPresent(it -> lines.add(it.label() + ": " + it.value()));
         lines.addAll(remarks(project));
         return String.join("\n", lines);
     }

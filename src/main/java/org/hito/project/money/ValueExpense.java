@@ -1,5 +1,6 @@
 package org.hito.project.money;
 
+import org.hito.finance.ledger.MoneyEntryWarnings;
 import java.math.BigDecimal;
 import java.util.Objects;
 import java.util.UUID;
@@ -36,6 +37,7 @@ public class ValueExpense implements FormCommand<LedgerEntry, PesoValues.Foreign
     private final Projects projects;
     private final TeamAccess team;
     private final UnvaluedExpenses unvalued;
+ private final MoneyEntryWarnings warnings;
 
     ValueExpense(
             LedgerEntries entries,
@@ -43,13 +45,14 @@ public class ValueExpense implements FormCommand<LedgerEntry, PesoValues.Foreign
             PesoValues values,
             Projects projects,
             TeamAccess team,
-            UnvaluedExpenses unvalued) {
+            UnvaluedExpenses unvalued, MoneyEntryWarnings warnings) {
         this.entries = entries;
         this.titles = titles;
         this.values = values;
         this.projects = projects;
         this.team = team;
         this.unvalued = unvalued;
+ this.warnings = warnings;
     }
 
     @Override
@@ -81,7 +84,8 @@ public class ValueExpense implements FormCommand<LedgerEntry, PesoValues.Foreign
     @Override
     public PesoValues.ForeignExpense execute(LedgerEntry it, FormInput input) {
         BigDecimal pesos = input.validate(ValueExpenseForm.class).pesoValue();
-        UUID id = Objects.requireNonNull(it.project());
+        warnings.checkPesoValue(it.amount(), it.currency(), pesos);
+UUID id = Objects.requireNonNull(it.project());
         Project project = projects.locked(id);
         values.add(
                 it.initiative(),

@@ -1,5 +1,6 @@
 package org.hito.statement.export;
 
+import java.util.stream.Collectors;
 import static org.hito.statement.export.StatementText.link;
 
 import java.math.BigDecimal;
@@ -165,12 +166,13 @@ final class StatementSections {
                 .column("outstanding", StatementAccount::outstanding);
     }
 
-    /** A contribution that the statement no longer lists has no number, so its purpose names it. */
+    /** A contribution that the statement no longer lists has no number, so its purpose names it, and its initiative if that was a trial. */
     private TableBuilder<?> differences() {
+        Map<UUID, String> trials = statement.trials().stream().collect(Collectors.toMap(Trial::id, it -> text.get("statement.trial", it.name())));
         return text.table("differences", statement.differences())
                 .column("statement", it -> text.get("statement.short", String.valueOf(it.statement())))
                 .column("period-end", StatementDifference::to)
-                .column("contribution", it -> labels.get(it.contribution()))
+                .column("contribution", it -> labels.getOrDefault(it.contribution(), trials.get(it.initiative())))
                 .column("purpose", StatementDifference::purpose)
                 .column("changed", StatementDifference::kind)
                 .column("date", StatementDifference::day)

@@ -168,14 +168,16 @@ class ApplicationsTest {
         for (PledgeTerms[] rows : List.of(
                 new PledgeTerms[] {applied(funder, 1200, "Regalías"), applied(funder, 300, "Feria")},
                 new PledgeTerms[] {applied(funder, 1000, "Regalías de ciencia"), applied(funder, 350, "Feria")},
-                new PledgeTerms[0])) {
+                new PledgeTerms[] {row(funder, 900, "Regalías"), row(funder, 300, "Feria")},
+new PledgeTerms[0])) {
             formulate(project, rows);
 
             assertThat(money.bean(Contributions.class).appliedFor(project)).isEmpty();
             assertThat(money.bean(Contributions.class).ofProject(project))
                     .extracting(it -> it.pledged().intValue())
                     .containsExactly(900);
-            assertThat(status(ids.get("Feria"))).isEqualTo("REFUSED");
+            assertThat(money.contribution(ids.get("Regalías")).path("changes")).hasSize(1);
+assertThat(status(ids.get("Feria"))).isEqualTo("REFUSED");
         }
     }
 
@@ -195,8 +197,11 @@ class ApplicationsTest {
 
         formulate(project, row(funder, 150, "Ensayos de laboratorio"), applied(funder, 1200, "Regalías"));
 
-        assertThat(pledged(paid, money.today.plusDays(1))).isEqualTo(1320);
+        assertThat(pledged(paid, money.today.plusDays(1))).as("the application was never pledged").isEqualTo(120);
         assertThat(pledged(paid, money.today.plusDays(2))).isEqualTo(150);
+
+        money.award(200, money.bean(Contributions.class).appliedFor(project).getFirst().id().toString(), money.today, 900);
+        assertThat(pledged(paid, money.today.plusDays(1))).isEqualTo(1020);
     }
 
     private void formulate(UUID project, PledgeTerms... rows) {

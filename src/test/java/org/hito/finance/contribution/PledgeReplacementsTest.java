@@ -214,11 +214,13 @@ class PledgeReplacementsTest {
         assertThat(counted()).containsExactly("Arranque 120");
 
         money.award(200, contributions.applications(initiative).getFirst().id().toString(), money.today, 900);
-        phaseThree(royalties);
-        assertThat(counted()).containsExactlyInAnyOrder("Arranque 120", "Regalías 900");
+        assertThat(phaseThree(royalties)).containsExactly("APPLICATION_AWARDED");
+ assertThat(counted()).containsExactlyInAnyOrder("Arranque 120", "Regalías 900");
 
-        phaseThree(royalties, row(120, "COP", null, ContributionStatus.APPLIED, "Arranque"));
+        clock.advance(Duration.ofDays(1));
+phaseThree(royalties, row(120, "COP", null, ContributionStatus.APPLIED, "Arranque"));
         assertThat(counted()).containsExactly("Regalías 900");
+ assertThat(statement("?to=" + money.today)).startsWith("pledged 900,");
     }
 
     @Test
