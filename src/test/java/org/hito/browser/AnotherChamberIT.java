@@ -261,7 +261,7 @@ class AnotherChamberIT {
                 .contains(FIRM, "no es de la región", "Manizales, Neira, Palestina");
 
         changeSettings(form -> form.fill("REGION", "Manizales\nNeira\nPalestina\nCHINCHINA"));
-        marta.open("/").follow(initiative, "La región de la comunidad cambió");
+        marta.open("/").follow(initiative, "Cambió la evaluación del municipio");
         checkInABrowser(marta.path(), initiative + "/direction");
         marta.send(marta.formTo("/region-changes"));
 

@@ -19,6 +19,7 @@ import org.hito.platform.NameNormaliser;
 public final class ActivityClasses {
 
     private static final int CODE = 4;
+    private static final int GROUP = 3;
     private static final Set<String> SMALL =
             Set.of("de", "del", "la", "las", "el", "los", "y", "e", "o", "en", "para", "con", "por", "a");
 
@@ -44,6 +45,10 @@ public final class ActivityClasses {
     }
 
     private static final List<Entry> ALL = read();
+
+    /** Classes of the first edition that registers still use. They are accepted, but not suggested. */
+    private static final List<ActivityClass> DIVIDED =
+            lines("divided-classes.txt").toList();
 
     private ActivityClasses() {}
 
@@ -72,15 +77,28 @@ public final class ActivityClasses {
 
     /** The classes of a division or a group, or the one class with this code. */
     public static List<ActivityClass> below(String prefix) {
-        return ALL.stream()
-                .map(Entry::activity)
-                .filter(it -> it.code().startsWith(prefix))
+        return Stream.concat(
+                        ALL.stream().map(Entry::activity).filter(it -> it.code().startsWith(prefix)),
+                        DIVIDED.stream().filter(it -> it.code().equals(prefix)))
                 .toList();
     }
 
+    /** The prefixes of the codes that a code selects. A divided class, such as 7110, and its parts select each other. */
+    public static Stream<String> selectedBy(String code) {
+        return Stream.concat(
+                Stream.of(code),
+                DIVIDED.stream()
+                        .map(ActivityClass::code)
+                        .filter(it -> code.startsWith(it.substring(0, GROUP)))
+                        .map(it -> it.equals(code) ? it.substring(0, GROUP) : it));
+    }
+
+    private static Stream<ActivityClass> accepted() {
+        return Stream.concat(ALL.stream().map(Entry::activity), DIVIDED.stream());
+    }
+
     public static Optional<ActivityClass> of(String code) {
-        return ALL.stream()
-                .map(Entry::activity)
+        return accepted()
                 .filter(it -> it.code().equals(code))
                 .findFirst();
     }
@@ -92,8 +110,7 @@ public final class ActivityClasses {
                 || !found.isEmpty() && NameNormaliser.of(found.get(0).name()).equals(NameNormaliser.of(typed));
         return one
                 ? Optional.of(found.get(0))
-                : ALL.stream()
-                        .map(Entry::activity)
+                : accepted()
                         .filter(it -> NameNormaliser.of(it.toString()).equals(NameNormaliser.of(typed)))
                         .findFirst();
     }

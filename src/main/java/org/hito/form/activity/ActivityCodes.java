@@ -15,7 +15,14 @@ public final class ActivityCodes {
     /** A spreadsheet may have formatted the code as a number. */
     private static final Pattern THOUSANDS = Pattern.compile("(?<=^[0-9])[., ](?=[0-9]{3})");
 
+    private static final Pattern THIRD_REVISION = Pattern.compile("[A-Qa-q][ -]?[0-9]{6}(?![0-9])");
+
     private ActivityCodes() {}
+
+    /** Chambers wrote the codes of Rev. 3 as a letter and six digits. The same class means another activity in Rev. 4. */
+    public static boolean isThirdRevision(String written) {
+        return THIRD_REVISION.matcher(written).lookingAt();
+    }
 
     /** The four digits of a class. It accepts a section letter, a subclass, a name after the code, and a lost leading zero. */
     public static Optional<String> classOf(String written) {

@@ -76,6 +76,11 @@ public interface CommunitySetting {
         return Optional.empty();
     }
 
+    /** The values for the placeholders of the {@link #note}. */
+    default List<String> noteArguments() {
+        return List.of();
+    }
+
     /**
      * Validates the input and converts it to the stored form.
      *

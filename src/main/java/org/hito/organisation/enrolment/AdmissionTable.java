@@ -132,17 +132,18 @@ class AdmissionTable {
                 .list();
     }
 
-    /** @param excluded whether the stored verdict says that the municipality is outside the region */
-    record Located(UUID initiative, @Nullable String municipality, boolean excluded) {}
+    /** @param reason what the stored verdict says against the municipality; empty for nothing */
+    record Located(UUID initiative, @Nullable String municipality, String reason) {}
 
     /** The municipalities of the firms that have a verdict in an open initiative. */
     List<Located> municipalities() {
         return jdbc.sql("""
-                        SELECT DISTINCT e.initiative, o.municipality, ? = ANY (e.reasons) AS excluded
+                        SELECT DISTINCT e.initiative, o.municipality,
+                          coalesce((SELECT min(r) FROM unnest(e.reasons) AS r WHERE r IN (?, ?)), '') AS reason
                         FROM enrolment e JOIN organisation o ON o.id = e.organisation JOIN initiative_view i ON i.id = e.initiative
                         WHERE e.status IN ('ENROLLED', 'TO_DECIDE', 'INCOMPLETE', 'NOT_ELIGIBLE') AND i.status <> 'CLOSED'
                         """)
-                .param(Eligibility.OUTSIDE_REGION)
+                .params(Eligibility.OUTSIDE_REGION, Eligibility.MUNICIPALITY_UNKNOWN)
                 .query(Rows.of(Located.class))
                 .list();
     }

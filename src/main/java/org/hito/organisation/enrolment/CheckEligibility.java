@@ -40,14 +40,12 @@ public class CheckEligibility {
         table.lockFirm(enrolment.organisation());
         int others =
                 table.others(enrolment.organisation(), enrolment.initiative()).size();
-        var evaluation = decisions.evaluate(
-                processDefinitionId,
-                Eligibility.DECISION,
-                Eligibility.inputs(
-                        organisations.known(enrolment.organisation()),
-                        enrolment.chainLink(),
-                        others,
-                        region.current()));
+        var evaluation = Eligibility.evaluate(
+                inputs -> decisions.evaluate(processDefinitionId, Eligibility.DECISION, inputs),
+                organisations.known(enrolment.organisation()),
+                enrolment.chainLink(),
+                others,
+                region.current());
         List<String> reasons = Eligibility.reasons(evaluation);
         table.checked(id, reasons, evaluation.reference());
         auditLog.checked(enrolment, evaluation, reasons);

@@ -17,8 +17,8 @@ class EligibilityRules {
                 Organisation firm,
                 @Nullable ChainLink link,
                 AdmissionTable.@Nullable OtherInitiatives otherInitiatives) {
-            return table.evaluate(Eligibility.inputs(
-                    firm, link, otherInitiatives == null ? 0 : otherInitiatives.initiatives(), region));
+            return Eligibility.evaluate(
+                    table::evaluate, firm, link, otherInitiatives == null ? 0 : otherInitiatives.initiatives(), region);
         }
     }
 

@@ -59,7 +59,13 @@ public record Enrolment(
     boolean isOutdatedBy(List<String> found) {
         return status == EnrolmentStatus.TO_DECIDE
                 ? found.isEmpty() || !found.equals(reasons)
-                : !reasons.containsAll(found);
+                : found.stream().anyMatch(it -> !isAccepted(it));
+    }
+
+    /** A firm that was kept although it is outside the region may be anywhere. */
+    private boolean isAccepted(String reason) {
+        return reasons.contains(reason)
+                || (reason.equals(Eligibility.MUNICIPALITY_UNKNOWN) && reasons.contains(Eligibility.OUTSIDE_REGION));
     }
 
     public boolean open() {

@@ -9,8 +9,8 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.hito.organisation.register.Municipalities;
 import org.hito.platform.BadInput;
-import org.hito.platform.EditDistance;
 import org.hito.platform.NameNormaliser;
 import org.jspecify.annotations.Nullable;
 import org.springframework.util.function.SingletonSupplier;
@@ -21,13 +21,18 @@ public final class Region {
     private static final int MAX_MUNICIPALITIES = 3_000;
     private static final int MAX_NAME = 80;
 
-    /** Also the number of letters for each one that may be mistyped. */
     private static final int SHORTEST_RESEMBLING = 5;
 
     /** The comma in "Bogotá, D.C." separates nothing. */
     private static final Pattern COMMA = Pattern.compile("(?i),(?!\\s*D\\.?\\s*C\\b)");
 
-    private static final Pattern LIST_MARK = Pattern.compile("^([-*•·]|\\d+[.)]?\\s)\\s*");
+    private static final Pattern LIST_MARK = Pattern.compile("^([-*•·]|\\d{1,3}[.)]?\\s)\\s*");
+
+    /** The number of a spreadsheet's row is not the code of a department. */
+    private static final Pattern ROW_NUMBER = Pattern.compile("(?m)^\\d{1,3}\\t(?=.*\\p{L})");
+
+    /** A department must be called one, because Caldas, Bolívar and Sucre are towns too. */
+    private static final Pattern DEPARTMENT = Pattern.compile("(?i)(departamento|depto|dpto)\\b");
 
     private static final Pattern QUALIFIER = Pattern.compile("\\s*([(,/]|\\s\\p{Pd}).*");
 
@@ -40,21 +45,26 @@ public final class Region {
         this.namesByKey = namesByKey;
     }
 
-    /** Reads names as people paste them: one on each line, from spreadsheet cells, or in a sentence with commas. */
+    /** Reads names and codes as people paste them: one on each line, from spreadsheet cells, or in a sentence with commas. */
     public static Region parse(String text) {
         Map<String, String> names = new LinkedHashMap<>();
-        Stream.of(text.split("[\\r\\n\\t;]+"))
+        Stream.of(ROW_NUMBER.matcher(text).replaceAll("").split("[\\r\\n\\t;]+"))
                 .flatMap(Region::splitSentence)
                 .map(it -> LIST_MARK
                         .matcher(it.replaceAll("[\\s\\u00a0\\p{Cntrl}]+", " ").strip())
                         .replaceFirst(""))
-                .filter(it -> it.chars().anyMatch(Character::isLetter))
+                .filter(it -> it.chars().anyMatch(Character::isLetterOrDigit))
+                .map(Region::named)
                 .forEach(it -> names.putIfAbsent(key(it), it));
         return new Region(names);
     }
 
-    /** Like {@link #parse}, and rejects text that cannot be a list of municipalities. */
-    static Region validated(String text) {
+    /**
+     * Like {@link #parse}, and rejects the lines that it does not know.
+     *
+     * @param stored its lines are accepted, because the settings form sends them again with every other setting
+     */
+    static Region validated(String text, Region stored) {
         Region region = parse(text);
         if (region.namesByKey.size() > MAX_MUNICIPALITIES) {
             throw new BadInput("problem.region-too-large", MAX_MUNICIPALITIES);
@@ -63,7 +73,22 @@ public final class Region {
                 || region.namesByKey.values().stream().anyMatch(it -> it.length() > MAX_NAME)) {
             throw new BadInput("problem.region-names", MAX_NAME);
         }
+        List<String> unknown = region.unknownLines().stream()
+                .filter(it -> !stored.namesByKey.containsKey(key(it)))
+                .toList();
+        if (!unknown.isEmpty()) {
+            throw new BadInput("problem.region-unknown", String.join("; ", unknown));
+        }
         return region;
+    }
+
+    private static String named(String line) {
+        String department = line.matches("\\d{1,2}") ? "%02d".formatted(Integer.parseInt(line)) : "";
+        String name = Municipalities.official(department);
+        if (name.isEmpty()) {
+            return Municipalities.name(line);
+        }
+        return Municipalities.departmentNamed(name).isPresent() ? "Departamento de " + name : name;
     }
 
     private static Stream<String> splitSentence(String line) {
@@ -91,20 +116,27 @@ public final class Region {
         return meant.isEmpty() ? containsUnofficial(municipality) : !Collections.disjoint(meant, codes.obtain());
     }
 
-    /** Whether a name outside the region is so like one in it, such as "Santa Rosa" or "Perira", that somebody must say which is meant. */
-    boolean resembles(String municipality) {
-        String typed = Municipalities.key(municipality);
-        boolean unknown = Municipalities.codes(municipality).isEmpty();
-        return typed.length() >= SHORTEST_RESEMBLING
-                && !contains(municipality)
-                && namesByKey.values().stream()
-                        .anyMatch(it -> Municipalities.startsWithWords(it, municipality)
-                                || unknown
-                                        && EditDistance.of(Municipalities.key(it), typed)
-                                                <= typed.length() / SHORTEST_RESEMBLING);
+    /** Whether the text is no known municipality, or may also be short for a place here, as "Santa Rosa" and "Caldas" may. */
+    boolean isUnclear(String place) {
+        if (Municipalities.codes(place).isEmpty()) {
+            return true;
+        }
+        Stream<String> longer = Municipalities.key(place).length() < SHORTEST_RESEMBLING
+                ? Stream.empty()
+                : Municipalities.startingWith(place);
+        return !contains(place) && Stream.concat(longer, department(place).stream()).anyMatch(codes.obtain()::contains);
     }
 
-    /** A village, or a place in another country. A listed Colombian name in another department is not one. */
+    /** The lines that name no place, or a town far from the others that has the name of a department. */
+    List<String> unknownLines() {
+        Set<String> departments = departments();
+        return namesByKey.values().stream()
+                .filter(line -> codesOf(line).stream()
+                        .noneMatch(it -> !isAmbiguous(line) || departments.contains(Municipalities.department(it))))
+                .toList();
+    }
+
+    /** An unknown line that an earlier release stored, such as a village, admits the firms that give that name. */
     private boolean containsUnofficial(String place) {
         String name = QUALIFIER.matcher(place).replaceFirst("");
         return Municipalities.codes(name).isEmpty()
@@ -113,21 +145,43 @@ public final class Region {
 
     /** Of namesakes, the region has those in the departments of its other municipalities. */
     private Set<String> findCodes() {
-        List<Set<String>> listed =
-                namesByKey.values().stream().map(Municipalities::codes).toList();
-        Set<String> departments = listed.stream()
-                .filter(it -> it.size() == 1)
-                .flatMap(Set::stream)
-                .map(Municipalities::department)
-                .collect(Collectors.toSet());
+        Set<String> departments = departments();
         Set<String> all = new HashSet<>();
-        for (Set<String> namesakes : listed) {
+        for (String line : namesByKey.values()) {
+            Set<String> namesakes = codesOf(line);
             List<String> near = namesakes.stream()
                     .filter(it -> departments.contains(Municipalities.department(it)))
                     .toList();
             all.addAll(near.isEmpty() ? namesakes : near);
         }
         return all;
+    }
+
+    /** The departments of the lines that leave no doubt about theirs. */
+    private Set<String> departments() {
+        return namesByKey.values().stream()
+                .filter(it -> !isAmbiguous(it))
+                .map(it -> codesOf(it).stream().map(Municipalities::department).collect(Collectors.toSet()))
+                .filter(it -> it.size() == 1)
+                .flatMap(Set::stream)
+                .collect(Collectors.toSet());
+    }
+
+    private static Set<String> codesOf(String line) {
+        return DEPARTMENT.matcher(line).lookingAt() && !department(line).isEmpty()
+                ? department(line)
+                : Municipalities.codes(line);
+    }
+
+    private static boolean isAmbiguous(String line) {
+        return !DEPARTMENT.matcher(line).lookingAt() && !department(line).isEmpty();
+    }
+
+    /** The municipalities of the department with this name, if there is one. */
+    private static Set<String> department(String name) {
+        return Municipalities.departmentNamed(name)
+                .map(Municipalities::inDepartment)
+                .orElse(Set.of());
     }
 
     /** The stored form: one name on each line, spelled as it was typed. */

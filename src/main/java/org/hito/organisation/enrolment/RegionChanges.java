@@ -20,8 +20,8 @@ import org.springframework.context.event.EventListener;
 import org.springframework.stereotype.Component;
 
 /**
- * Finds the firms whose eligibility was decided before the region's list of municipalities changed, and notifies the
- * directors of their initiatives.
+ * Finds the firms whose place is now judged differently than in their stored verdict, as after a change of the region, and
+ * notifies the directors of their initiatives.
  */
 @Component
 public class RegionChanges {
@@ -86,7 +86,7 @@ public class RegionChanges {
         Map<UUID, Enrolment> last = enrolments.last(initiative);
         List<Organisation> moved = organisations.known(last.keySet()).stream()
                 .filter(it -> it.kind() == ActorKind.FIRM)
-                .filter(it -> crossed(region, it.municipality(), excluded(Objects.requireNonNull(last.get(it.id())))))
+                .filter(it -> crossed(region, it.municipality(), reason(Objects.requireNonNull(last.get(it.id())))))
                 .sorted(Comparator.comparing(Organisation::name))
                 .toList();
         if (moved.isEmpty() || !setting.isApplied()) {
@@ -109,7 +109,7 @@ public class RegionChanges {
         ChainLink link = Participation.link(firm, enrolment);
         Decisions.Evaluation evaluation = rules.evaluate(firm, link, otherInitiatives);
         List<String> reasons = Eligibility.reasons(evaluation);
-        if (reasons.contains(Eligibility.OUTSIDE_REGION) == excluded(enrolment)) {
+        if (Eligibility.placeReason(reasons).equals(reason(enrolment))) {
             return Optional.empty();
         }
         if (enrolment.takesPart()) {
@@ -129,29 +129,42 @@ public class RegionChanges {
                 : Optional.empty();
     }
 
-    private static boolean excluded(Enrolment enrolment) {
-        return enrolment.reasons().contains(Eligibility.OUTSIDE_REGION);
+    private static String reason(Enrolment enrolment) {
+        return Eligibility.placeReason(enrolment.reasons());
     }
 
-    private static boolean crossed(Region region, @Nullable String municipality, boolean excluded) {
-        return municipality != null && !municipality.isBlank() && region.contains(municipality) == excluded;
+    private static boolean crossed(Region region, @Nullable String place, String storedReason) {
+        if (place == null || place.isBlank()) {
+            return false;
+        }
+        if (region.contains(place)) {
+            return !storedReason.isEmpty();
+        }
+        return !storedReason.equals(
+                region.isUnclear(place) ? Eligibility.MUNICIPALITY_UNKNOWN : Eligibility.OUTSIDE_REGION);
     }
 
     @EventListener
     void on(SettingChanged changed) {
-        if (!changed.setting().equals(RegionSetting.NAME)) {
-            return;
+        if (changed.setting().equals(RegionSetting.NAME)) {
+            inAppNotifications.withdrawAll(NOTICE);
+            inAppNotifications.withdrawAll(UnknownPlaces.NOTICE);
+            affectedInitiatives().forEach(this::notifyDirector);
         }
-        Region region = setting.current();
-        inAppNotifications.withdrawAll(NOTICE);
-        table.municipalities().stream()
-                .filter(it -> crossed(region, it.municipality(), it.excluded()))
-                .map(AdmissionTable.Located::initiative)
-                .distinct()
-                .forEach(this::notifyDirector);
     }
 
-    private void notifyDirector(UUID initiative) {
+    /** The open initiatives that may have such firms. */
+    List<UUID> affectedInitiatives() {
+        Region region = setting.current();
+        return table.municipalities().stream()
+                .filter(it -> crossed(region, it.municipality(), it.reason()))
+                .map(AdmissionTable.Located::initiative)
+                .distinct()
+                .toList();
+    }
+
+    void notifyDirector(UUID initiative) {
+        inAppNotifications.withdraw(NOTICE, initiative, Map.of());
         int count = changes(initiative).size();
         if (count > 0) {
             inAppNotifications.put(

@@ -68,11 +68,19 @@ public class RegionSetting implements CommunitySetting {
 
     @Override
     public String read(String typed) {
-        return Region.validated(typed).text();
+        return Region.validated(typed, current()).text();
     }
 
     @Override
     public Optional<String> note() {
-        return isApplied() ? Optional.empty() : Optional.of("community.note.own-eligibility-table");
+        if (!isApplied()) {
+            return Optional.of("community.note.own-eligibility-table");
+        }
+        return current().unknownLines().isEmpty() ? Optional.empty() : Optional.of("problem.region-unknown");
+    }
+
+    @Override
+    public List<String> noteArguments() {
+        return List.of(String.join("; ", current().unknownLines()));
     }
 }

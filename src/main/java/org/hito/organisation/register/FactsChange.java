@@ -36,7 +36,7 @@ public record FactsChange(UUID organisation, List<OrganisationFacts> before, Lis
                         : Optional.ofNullable(newLink).stream().toList(),
                 Boolean.TRUE.equals(anchor),
                 directory.value("constituted", it.constituted(), OrganisationFacts::constituted),
-                directory.value("municipality", it.municipality(), OrganisationFacts::municipality));
+                place(it.municipality(), name -> directory.value("municipality", name, OrganisationFacts::municipality)));
     }
 
     private record Directory(FactsChange change, Predicate<String> supplied, boolean shared) {
@@ -57,9 +57,16 @@ public record FactsChange(UUID organisation, List<OrganisationFacts> before, Lis
                 latest(it.chainLink(), OrganisationFacts::chainLink),
                 latest(it.size(), OrganisationFacts::size),
                 Boolean.TRUE.equals(latest(it.anchor(), OrganisationFacts::anchor)),
-                latest(it.municipality(), OrganisationFacts::municipality),
+                place(it.municipality(), name -> latest(name, OrganisationFacts::municipality)),
                 it.contact(),
                 latest(it.whyKey(), OrganisationFacts::whyKey));
+    }
+
+    /** Earlier releases stored a municipality's code as it was typed, and the rows give its name. */
+    private static @Nullable String place(@Nullable String stored, Function<@Nullable String, @Nullable String> change) {
+        String name = stored == null ? null : Municipalities.name(stored);
+        String changed = change.apply(name);
+        return Objects.equals(changed, name) ? stored : changed;
     }
 
     /** The chain link with which the firm is admitted. */

@@ -20,6 +20,10 @@ public record OrganisationFacts(
         @Nullable String whyKey,
         @Nullable Boolean constituted) {
 
+    public OrganisationFacts {
+        municipality = municipality == null ? null : Municipalities.name(municipality);
+    }
+
     /**
      * Reads a row of a form's list, which may be unfinished.
      *

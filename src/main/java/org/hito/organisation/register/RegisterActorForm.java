@@ -28,6 +28,6 @@ public record RegisterActorForm(
                 Objects.requireNonNullElse(chainLinks, List.of()),
                 Boolean.TRUE.equals(anchor),
                 constituted,
-                municipality == null ? null : municipality.strip());
+                municipality == null ? null : Municipalities.name(municipality.strip()));
     }
 }

@@ -33,6 +33,7 @@ final class ActivityCells {
 
     private final MappedSheet mapped;
     private final List<Integer> columns;
+    private final List<String> sample;
     private final CiiuRevision revision;
     private final Map<String, Boolean> listed = new HashMap<>();
 
@@ -41,19 +42,24 @@ final class ActivityCells {
         this.columns = Stream.of(DetailColumn.MAIN_ACTIVITY, DetailColumn.OTHER_ACTIVITIES)
                 .flatMap(it -> mapped.columns(it.name()).stream())
                 .toList();
-        this.revision =
-                Objects.requireNonNullElse(mapped.answers().get(REVISION, CiiuRevision.class), CiiuRevision.FOURTH);
-    }
-
-    /** Asked if a third or more of the codes are no classes of the fourth revision. */
-    Optional<Question> question() {
-        List<String> codes = mapped.sheet().lines().stream()
+        this.sample = mapped.sheet().lines().stream()
                 .flatMap(line -> entries(line, columns))
-                .flatMap(it -> ActivityCodes.classOf(it).stream())
+                .filter(it -> ActivityCodes.classOf(it).isPresent())
                 .limit(SAMPLE)
                 .toList();
-        long unknown = codes.stream().filter(it -> !isListed(it)).count();
-        if (unknown < 2 || unknown * 3 < codes.size()) {
+        this.revision = Objects.requireNonNullElse(
+                mapped.answers().get(REVISION, CiiuRevision.class),
+                isThirdRevision() ? CiiuRevision.THIRD : CiiuRevision.FOURTH);
+    }
+
+    private boolean isThirdRevision() {
+        return !sample.isEmpty() && sample.stream().allMatch(ActivityCodes::isThirdRevision);
+    }
+
+    /** Asked if a third or more of the codes are no classes of the fourth revision, unless their form tells the revision. */
+    Optional<Question> question() {
+        long unknown = sample.stream().filter(it -> !isListed(it)).count();
+        if (unknown < 2 || unknown * 3 < sample.size() || isThirdRevision()) {
             return Optional.empty();
         }
         return Optional.of(new Question(
@@ -87,11 +93,14 @@ final class ActivityCells {
     }
 
     private Optional<String> code(String entry) {
-        return ActivityCodes.classOf(entry).filter(it -> revision == CiiuRevision.THIRD || isListed(it));
+        return ActivityCodes.classOf(entry).filter(it -> revision == CiiuRevision.THIRD || isListed(entry));
     }
 
-    private boolean isListed(String code) {
-        return listed.computeIfAbsent(code, it -> ActivityClasses.of(it).isPresent());
+    private boolean isListed(String entry) {
+        return listed.computeIfAbsent(
+                entry,
+                it -> !ActivityCodes.isThirdRevision(it)
+                        && ActivityCodes.classOf(it).flatMap(ActivityClasses::of).isPresent());
     }
 
     /** A cell without a digit, such as "No reporta", has no entry. */

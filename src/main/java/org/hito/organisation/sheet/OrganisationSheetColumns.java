@@ -1,10 +1,10 @@
 package org.hito.organisation.sheet;
 
 import java.util.List;
-import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.hito.organisation.register.ActorKind;
+import org.hito.organisation.register.Municipalities;
 import org.hito.platform.BadInput;
 import org.hito.spreadsheet.mapping.ImportField;
 import org.hito.spreadsheet.mapping.MappedSheet;
@@ -21,9 +21,6 @@ import org.jspecify.annotations.Nullable;
  */
 record OrganisationSheetColumns(
         MappedSheet mapped, @Nullable ActorKind kind, TaxIdCells taxIds) {
-
-    /** A chamber writes "73001 - IBAGUE". */
-    private static final Pattern MUNICIPALITY_CODE = Pattern.compile("^[0-9]{4,5} ?- ?(?=\\p{L})");
 
     private static final int LONGEST_HEADING = 60;
 
@@ -88,7 +85,7 @@ record OrganisationSheetColumns(
             return "";
         }
         if (column == Column.MUNICIPALITY) {
-            return MUNICIPALITY_CODE.matcher(cell.text()).replaceFirst("");
+            return Municipalities.name(cell.text());
         }
         // A cell may list its chain links on separate lines.
         return column == Column.CHAIN_LINKS

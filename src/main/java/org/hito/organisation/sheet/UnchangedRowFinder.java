@@ -7,6 +7,7 @@ import java.util.Objects;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.hito.organisation.register.Municipalities;
 import org.hito.organisation.register.Organisation;
 import org.hito.organisation.register.OrganisationBatches;
 import org.hito.platform.NameNormaliser;
@@ -69,7 +70,8 @@ class UnchangedRowFinder {
                 known.constituted() != null
                         && known.constituted().equals(organisationSheetColumns.answer(line, column));
             case MUNICIPALITY ->
-                known.municipality() != null && letters(known.municipality()).equals(letters(cell));
+                known.municipality() != null
+                        && letters(Municipalities.name(known.municipality())).equals(letters(cell));
         };
     }
 

@@ -2,6 +2,7 @@ package org.hito.results.base;
 
 import java.util.LinkedHashMap;
 import java.util.Map;
+import org.hito.form.activity.ActivityCodes;
 import org.hito.platform.TaxIdColumn;
 import org.hito.spreadsheet.table.Sheet;
 import org.jspecify.annotations.Nullable;
@@ -29,6 +30,7 @@ final class ExtractColumnCandidate {
     private int agreeing;
     private int conflicting;
     private int additional;
+    private boolean thirdRevision = true;
 
     /**
      * @param guessed whether the heading only resembles an accepted one
@@ -58,6 +60,7 @@ final class ExtractColumnCandidate {
             return null;
         }
         example = example.isEmpty() ? cell : example;
+        thirdRevision = thirdRevision && ActivityCodes.isThirdRevision(cell);
         if (kind.field() == ExtractColumn.NIT) {
             taxIds = taxIds.with(cell);
         }
@@ -131,6 +134,11 @@ final class ExtractColumnCandidate {
     @Nullable
     Integer revision() {
         return revision;
+    }
+
+    /** Whether all its values are written as the codes of CIIU Rev. 3 were. */
+    boolean isThirdRevision() {
+        return thirdRevision && hasValues();
     }
 
     TaxIdColumn taxIds() {

@@ -3,10 +3,12 @@ package org.hito.results.base;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.hito.form.activity.ActivityCodes;
 import org.hito.platform.BadInput;
 import org.hito.platform.TaxId;
 import org.hito.platform.TaxIdColumn;
@@ -23,6 +25,7 @@ import org.jspecify.annotations.Nullable;
 final class ExtractInterpreter {
 
     private static final String CHECK_DIGIT = "checkDigit";
+    private static final int THIRD_REVISION = 3;
 
     private final ExtractFile file;
     private final ExtractColumns columns;
@@ -79,7 +82,7 @@ final class ExtractInterpreter {
         ExtractColumnCandidate codes = columns.find(ExtractColumn.ACTIVITY).orElseThrow();
         Integer named = codes.revision();
         if (named == null) {
-            return stated == null ? ClusterScope.REVISION : stated;
+            return Objects.requireNonNullElse(stated, codes.isThirdRevision() ? THIRD_REVISION : ClusterScope.REVISION);
         }
         if (stated != null && !stated.equals(named)) {
             throw new BadInput("problem.extract-other-revision", codes.name(), stated);
@@ -92,7 +95,8 @@ final class ExtractInterpreter {
         return statuses.declaredActive();
     }
 
-    FirmCounter.Count count(ClusterScope scope, Set<Long> participants, LocalDate asOf) {
+    /** A code of Rev. 3 in a file of another revision counts as missing. */
+    FirmCounter.Count count(ClusterScope scope, Set<Long> participants, LocalDate asOf, int revision) {
         if (!scope.chamberWords().isEmpty()
                 && columns.find(ExtractColumn.CHAMBER).isEmpty()) {
             throw new BadInput("problem.extract-no-chamber-column", scope.chambers());
@@ -108,7 +112,11 @@ final class ExtractInterpreter {
             counter.accept(new RegisterRow(
                     nit,
                     statuses.of(status),
-                    value(ExtractColumn.ACTIVITY, cells).orElse(null),
+                    columns.find(ExtractColumn.ACTIVITY)
+                            .map(cells)
+                            .filter(it -> revision == THIRD_REVISION || !ActivityCodes.isThirdRevision(it))
+                            .flatMap(ExtractColumn.ACTIVITY::value)
+                            .orElse(null),
                     value(ExtractColumn.CHAMBER, cells).orElse(""),
                     value(ExtractColumn.RENEWED, cells).map(Integer::valueOf).orElse(null)));
         });

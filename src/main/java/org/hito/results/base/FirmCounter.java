@@ -11,6 +11,7 @@ import java.util.function.Consumer;
 import java.util.function.IntPredicate;
 import java.util.function.LongPredicate;
 import java.util.stream.IntStream;
+import org.hito.form.activity.ActivityClasses;
 import org.hito.form.activity.ActivityCodes;
 import org.hito.platform.BadInput;
 import org.hito.platform.NameNormaliser;
@@ -68,7 +69,9 @@ final class FirmCounter implements Consumer<RegisterRow> {
     private int otherStatus;
 
     FirmCounter(ClusterScope scope, Set<Long> participants, LocalDate asOf) {
-        this.codes = ActivityCodes.split(scope.codes());
+        this.codes = ActivityCodes.split(scope.codes()).stream()
+                .flatMap(ActivityClasses::selectedBy)
+                .toList();
         this.chambers = new ChamberFilter(scope);
         this.participants = participants;
         this.yearDue = asOf.minusMonths(RENEWAL_MONTHS).getYear();

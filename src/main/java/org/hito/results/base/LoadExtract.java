@@ -133,7 +133,7 @@ public class LoadExtract {
         Set<Long> participants = BusinessBases.nits(bases.participants(initiative.id()));
         turn.acquireUninterruptibly();
         try {
-            FirmCounter.Count count = reading.count(scope, participants, upload.asOf());
+            FirmCounter.Count count = reading.count(scope, participants, upload.asOf(), revision);
             long participating =
                     LongStream.of(count.nits()).filter(participants::contains).count();
             CountedExtract counted = new CountedExtract(

@@ -21,6 +21,8 @@ import org.hito.testing.Depth;
 import org.hito.testing.HitoTest;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.context.ApplicationContext;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -116,6 +118,46 @@ class ListImportTest {
                         .path("imported")
                         .asInt())
                 .isEqualTo(4);
+    }
+
+    @Test
+    void onlyAKnownMunicipalityElsewhereIsOutsideTheRegion() {
+        fixture.api.setting(
+                creation.person("admin", "ADMINISTRATOR"), "REGION", "Girón\nFloridablanca\nSan Vicente de Chucurí");
+        JsonNode read = list.upload(IMPORTS, list.csv("""
+                Nombre;Tipo;Municipio
+                Cacaos del Río #;Empresa;San Juan de Girón
+                Dulces La Cumbre #;Empresa;F/blanca
+                Finca El Mirador #;Empresa;San Vicente de Chucurí, vereda La Colorada
+                Empaques del Oriente #;Empresa;68276
+                Chocolates de la Sabana #;Empresa;Zipaquirá
+                """));
+
+        assertThat(verdicts(enrol(read)))
+                .containsExactly(
+                        "Cacaos del Río ENROLLED []",
+                        "Dulces La Cumbre INCOMPLETE [MUNICIPALITY_UNKNOWN]",
+                        "Finca El Mirador ENROLLED []",
+                        "Empaques del Oriente ENROLLED []",
+                        "Chocolates de la Sabana NOT_ELIGIBLE [OUTSIDE_REGION]");
+        confirm(200, read, Map.of());
+        assertThat(fixture.get("/api/actors/" + list.id("Empaques del Oriente #"))
+                        .path("municipality")
+                        .asString())
+                .isEqualTo("Floridablanca");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"7110, 1311, FOURTH 7110", "G521102, D181000, THIRD 5211", "D181100, 1311, FOURTH"})
+    void aDividedClassIsKeptAndACodeOfRevisionThreeIsNeverReadAsOneOfRevisionFour(
+            String code, String other, String stored) {
+        byte[] file = list.csv("Nombre;CIIU\nAlfa #;%s\nBeta #;%s\n".formatted(code, other));
+
+        confirm(200, list.upload(FIRMS, file), Map.of());
+
+        JsonNode codes = fixture.get("/api/actors/" + list.id("Alfa #") + "/activity-codes");
+        assertThat(codes.path("revision").asString() + " " + codes.path("mainCode").asString(""))
+                .isEqualToIgnoringWhitespace(stored);
     }
 
     @Test

@@ -38,7 +38,7 @@ class ExtractInterpreterTest {
         FirmCounter.Count count = TestExtracts.read(
                 file,
                 Map.of("status.MA", "ACTIVE", "status.IA", "active"),
-                it -> it.count(scope(""), Set.of(), TestExtracts.DAY));
+                it -> it.count(scope(""), Set.of(), TestExtracts.DAY, 4));
 
         assertThat(count.nits()).containsExactly(5_999_106, 901_555_003, 901_555_004, 1_110_999_888);
         assertThat(count.lapsed()).isNull();
@@ -127,7 +127,7 @@ class ExtractInterpreterTest {
                 900111555;ACTIVA;3511;;0
                 """;
 
-        FirmCounter.Count count = TestExtracts.read(csv, Map.of(), it -> it.count(scope(""), Set.of(), day));
+        FirmCounter.Count count = TestExtracts.read(csv, Map.of(), it -> it.count(scope(""), Set.of(), day, 4));
 
         assertThat(count.nits()).hasSize(4);
         assertThat(count.lapsed()).hasSize(lapsed);
@@ -149,7 +149,7 @@ class ExtractInterpreterTest {
 
     private static FirmCounter.Count count(String csv, Map<String, String> answers, String chambers) {
         return TestExtracts.read(
-                csv, answers, it -> it.count(scope(chambers), Set.of(900_111_222L, 900_111_333L), TestExtracts.DAY));
+                csv, answers, it -> it.count(scope(chambers), Set.of(900_111_222L, 900_111_333L), TestExtracts.DAY, 4));
     }
 
     private static ClusterScope scope(String chambers) {

@@ -14,6 +14,8 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.hito.platform.TaxId;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Tests counting the firms in a mercantile register extract. The count of randomly generated, untidy rows must equal an
@@ -45,7 +47,7 @@ class FirmCounterTest {
                     csv.toString(),
                     Map.of(),
                     it -> it.count(
-                            new ClusterScope(new UUID(0, 0), "0111, 351", "Medellín"), participants, TestExtracts.DAY));
+                            new ClusterScope(new UUID(0, 0), "0111, 351", "Medellín"), participants, TestExtracts.DAY, 4));
 
             assertThat(count.nits())
                     .isNotEmpty()
@@ -58,6 +60,37 @@ class FirmCounterTest {
                             it -> participants.contains(it.nit)
                                     && register.stream().noneMatch(other -> other.nit == it.nit && other.active)));
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"7112, 0 2", "7110, 0 1 2", "711, 0 1 2", "7120, 3", "5210, 5"})
+    void aDividedClassAndItsPartsSelectEachOtherAndACodeOfRevisionThreeSelectsNothing(String scope, String firms) {
+        String csv = """
+                nit;estado;ciiu
+                900000000;ACTIVA;7110
+                900000001;ACTIVA;7111
+                900000002;ACTIVA;M7112
+                900000003;ACTIVA;7120
+                900000004;ACTIVA;G521002
+                900000005;ACTIVA;H5210
+                """;
+
+        FirmCounter.Count count = TestExtracts.read(
+                csv,
+                Map.of(),
+                it -> it.count(
+                        new ClusterScope(new UUID(0, 0), scope, ""), Set.of(), TestExtracts.DAY, it.revision(null)));
+
+        assertThat(LongStream.of(count.nits()).mapToObj(it -> String.valueOf(it % 10)))
+                .containsExactly(firms.split(" "));
+        assertThat(count.withoutCode()).isOne();
+    }
+
+    @Test
+    void aFileWhoseCodesAreALetterAndSixDigitsIsOfRevisionThree() {
+        int revision = TestExtracts.read("nit;estado;ciiu\n900000000;ACTIVA;G521102\n", Map.of(), it -> it.revision(null));
+
+        assertThat(revision).isEqualTo(3);
     }
 
     private static long[] nits(List<Registration> register, Predicate<Registration> which) {

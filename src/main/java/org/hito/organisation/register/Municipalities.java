@@ -1,15 +1,16 @@
-package org.hito.organisation.enrolment;
+package org.hito.organisation.register;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
-import java.util.Collections;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -17,30 +18,26 @@ import org.hito.platform.NameNormaliser;
 import org.springframework.core.io.ClassPathResource;
 
 /** Recognises Colombia's municipalities by their official code, or by their name as people write it. */
-final class Municipalities {
+public final class Municipalities {
 
     private static final int DEPARTMENT_DIGITS = 2;
 
     /** A spreadsheet drops the leading zero of 05001, and may group the digits. */
     private static final Pattern CODE = Pattern.compile("(?<!\\d)(\\d{1,2})[.,]?(\\d{3})(?:000)?(?!\\d)");
 
+    private static final Pattern LEADING_CODE = Pattern.compile("^\\d[\\d.,\\s\\p{Pd}]*");
+
+    /** Many villages and quarters have the name of a municipality elsewhere. */
+    private static final Pattern PART_OF_TOWN = Pattern.compile(
+            "(?iu)\\b(vereda|vda|corregimiento|cgto|barrio|sector|finca|km|centro poblado)\\b[^,;(/\\p{Pd}]*");
+
+    /** Bogotá has a department's code, but is a district. */
+    private static final String CAPITAL = "11";
+
     private static final Pattern DEPARTMENT_FIRST = Pattern.compile("^([^,/\\p{Pd}]++)[,/\\p{Pd}](.+)");
 
     private static final Set<String> FILLERS = Set.of(
-            "de",
-            "del",
-            "el",
-            "la",
-            "los",
-            "las",
-            "y",
-            "municipio",
-            "mpio",
-            "ciudad",
-            "departamento",
-            "depto",
-            "dpto",
-            "colombia");
+            "de", "del", "el", "la", "los", "las", "y", "municipio", "mpio", "ciudad", "departamento", "depto", "dpto");
 
     private static final Map<String, String> ABBREVIATIONS = Map.of(
             "sta",
@@ -65,21 +62,33 @@ final class Municipalities {
             "dosquebradas");
 
     private static final Map<String, List<String>> NAMES_BY_CODE = read();
-    private static final Map<String, Set<String>> CODES_BY_KEY = index();
+    private static final NavigableMap<String, Set<String>> CODES_BY_KEY = index(it -> it.length() > DEPARTMENT_DIGITS);
+    private static final Map<String, Set<String>> DEPARTMENTS_BY_KEY =
+            index(it -> it.length() == DEPARTMENT_DIGITS && !it.equals(CAPITAL));
 
     private Municipalities() {}
 
     /**
      * The codes of the municipalities that a text may mean: several for a name that departments share, and none for an unknown
-     * one. The text may add the department, also abbreviated, as in "Pereira (Rda.)" or "Bello - Ant.".
+     * one. The text may add a village, or the department, as in "Pereira (Rda.)". A code beside another town's name means neither.
      */
-    static Set<String> codes(String text) {
-        Optional<String> code = code(text);
-        if (code.isPresent()) {
-            return Set.of(code.get());
+    public static Set<String> codes(String text) {
+        String town = PART_OF_TOWN.matcher(text).replaceAll("").strip();
+        String code = code(town).orElse(null);
+        if (code != null) {
+            Set<String> named = codes(CODE.matcher(town).replaceAll(""));
+            boolean agrees = named.isEmpty() ? LEADING_CODE.matcher(town).find() : named.contains(code);
+            return agrees ? Set.of(code) : Set.of();
         }
-        Set<String> found = byName(text);
-        return found.isEmpty() ? byName(DEPARTMENT_FIRST.matcher(text).replaceFirst("$2 $1")) : found;
+        Set<String> found = byName(town);
+        return found.isEmpty() ? byName(DEPARTMENT_FIRST.matcher(town).replaceFirst("$2 $1")) : found;
+    }
+
+    /** The codes of the municipalities whose name begins with the text. */
+    public static Stream<String> startingWith(String text) {
+        String start = key(text);
+        return CODES_BY_KEY.subMap(start, start + Character.MAX_VALUE).values().stream()
+                .flatMap(Set::stream);
     }
 
     private static Set<String> byName(String text) {
@@ -96,27 +105,44 @@ final class Municipalities {
         return Set.of();
     }
 
-    /** The name for a text that is only a code, an empty text for an unknown code, and otherwise the text itself. */
-    static String name(String text) {
-        return text.chars().anyMatch(Character::isLetter)
-                ? text
-                : code(text)
-                        .flatMap(it -> NAMES_BY_CODE.getOrDefault(it, List.of()).stream()
-                                .findFirst())
-                        .orElse("");
+    /** Replaces a leading code by the name, with the department if there are namesakes. Any other text stays as it is. */
+    public static String name(String text) {
+        if (!LEADING_CODE.matcher(text).find()) {
+            return text;
+        }
+        return codes(text).stream()
+                .flatMap(code -> Stream.of(
+                                LEADING_CODE.matcher(text).replaceFirst(""),
+                                official(code),
+                                official(code) + " (" + official(department(code)) + ")")
+                        .filter(it -> codes(it).equals(Set.of(code)) && departmentNamed(it).isEmpty()))
+                .findFirst()
+                .orElse(text);
     }
 
-    static String department(String code) {
+    /** The name of a municipality or department; empty for an unknown code. */
+    public static String official(String code) {
+        return NAMES_BY_CODE.getOrDefault(code, List.of("")).getFirst();
+    }
+
+    public static String department(String code) {
         return code.substring(0, DEPARTMENT_DIGITS);
     }
 
-    /** Equal for spellings that differ in case, accents, spaces, articles and common abbreviations. */
-    static String key(String text) {
-        return String.join("", words(text));
+    /** The code of the department with this name, which a municipality may have too. */
+    public static Optional<String> departmentNamed(String name) {
+        return DEPARTMENTS_BY_KEY.getOrDefault(key(name), Set.of()).stream().findFirst();
     }
 
-    static boolean startsWithWords(String name, String start) {
-        return Collections.indexOfSubList(words(name), words(start)) == 0;
+    public static Set<String> inDepartment(String department) {
+        return NAMES_BY_CODE.keySet().stream()
+                .filter(it -> it.length() > DEPARTMENT_DIGITS && it.startsWith(department))
+                .collect(Collectors.toSet());
+    }
+
+    /** Equal for spellings that differ in case, accents, spaces, articles and common abbreviations. */
+    public static String key(String text) {
+        return String.join("", words(text));
     }
 
     private static Optional<String> code(String text) {
@@ -139,7 +165,7 @@ final class Municipalities {
 
     private static List<String> words(String text) {
         return Stream.of(NameNormaliser.of(text.replaceAll("(?<=\\b\\p{L})/", ""))
-                        .replaceFirst(" d ?c\\b", "")
+                        .replaceAll(" d ?c\\b|\\bcolombia\\b(?! huila)", "")
                         .split(" "))
                 .filter(it -> !it.isEmpty() && !FILLERS.contains(it))
                 .map(it -> ABBREVIATIONS.getOrDefault(it, it))
@@ -159,10 +185,10 @@ final class Municipalities {
         }
     }
 
-    private static Map<String, Set<String>> index() {
-        Map<String, Set<String>> index = new HashMap<>();
+    private static NavigableMap<String, Set<String>> index(Predicate<String> wanted) {
+        NavigableMap<String, Set<String>> index = new TreeMap<>();
         NAMES_BY_CODE.forEach((code, names) -> {
-            if (code.length() > DEPARTMENT_DIGITS) {
+            if (wanted.test(code)) {
                 names.forEach(it ->
                         index.computeIfAbsent(key(it), key -> new HashSet<>()).add(code));
             }
