@@ -2,7 +2,6 @@ package org.hito.audit;
 
 import jakarta.servlet.http.HttpServletRequest;
 import java.util.Optional;
-import org.hito.platform.web.RequestPaths;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
@@ -11,8 +10,7 @@ import org.springframework.web.context.request.RequestAttributes;
 import org.springframework.web.context.request.RequestContextHolder;
 
 /**
- * Writes the audit entries for reads, exports and verifications. URLs are stored decoded, so that searching for a name and
- * erasing it both find it.
+ * Writes the audit entries for reads, exports and verifications. URLs are stored decoded, and without their free text.
  */
 @Component
 public class AccessAuditWriter {
@@ -45,13 +43,13 @@ public class AccessAuditWriter {
     @Transactional(propagation = Propagation.REQUIRES_NEW)
     public void logRead(String path) {
         auditLog.record(
-                AuditEntry.of(AuditStream.SYSTEM, LogAuditEvents.READ).with("path", RequestPaths.readable(path)));
+                AuditEntry.of(AuditStream.SYSTEM, LogAuditEvents.READ).with("path", LoggedFilters.inUrl(path)));
     }
 
     @Transactional(propagation = Propagation.REQUIRES_NEW)
     public void logExport(Export export, @Nullable String fileName) {
         auditLog.record(AuditEntry.of(AuditStream.SYSTEM, LogAuditEvents.EXPORTED)
-                .with("path", RequestPaths.readable(export.path()))
+                .with("path", LoggedFilters.inUrl(export.path()))
                 .with("format", export.format())
                 .with("fileName", fileName));
     }
@@ -59,7 +57,7 @@ public class AccessAuditWriter {
     @Transactional(propagation = Propagation.REQUIRES_NEW)
     public void verified(String path, boolean whole) {
         auditLog.record(AuditEntry.of(AuditStream.SYSTEM, LogAuditEvents.VERIFIED)
-                .with("path", RequestPaths.readable(path))
+                .with("path", LoggedFilters.inUrl(path))
                 .with("whole", whole));
     }
 }

@@ -193,6 +193,8 @@ class CouncilRecords implements RecordDeclaration {
                                 CouncilAuditEvents.VOTE_PHONED_TOLD,
                                 CouncilAuditEvents.VOTE_PHONED)
                         .retainedAs(DECISIONS),
+                // An export is no decision, so the law retains no name in it.
+                RecordType.withoutTable("decision-export").events(AUDITORS, CouncilAuditEvents.DECISIONS_EXPORTED),
                 RecordType.of("round", "council_round")
                         .liveTable(DecisionLiveTable.of(visibility))
                         .notSearchable("Finder adds decisions to the results from RoundList.find")
@@ -218,7 +220,6 @@ class CouncilRecords implements RecordDeclaration {
                                 CouncilAuditEvents.SECRET_VOTE_ASKED,
                                 CouncilAuditEvents.SECRET_VOTES_UNREADABLE)
                         .with(voteEvents())
-                        .events(AUDITORS, CouncilAuditEvents.DECISIONS_EXPORTED)
                         .processes(READERS, "council-approval")
                         .retainedAs(DECISIONS)
                         .ownedBy("(SELECT initiative FROM council_item WHERE id = it.item)")

@@ -6,6 +6,7 @@ import java.util.UUID;
 import org.hito.audit.AuditEntry;
 import org.hito.audit.AuditLog;
 import org.hito.audit.AuditStream;
+import org.hito.audit.LoggedFilters;
 import org.hito.council.CouncilAuditEvents;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
@@ -42,7 +43,7 @@ class DecisionAuditWriter {
     void exported(String format, Map<String, String> filter) {
         auditLog.record(AuditEntry.of(AuditStream.SYSTEM, CouncilAuditEvents.DECISIONS_EXPORTED)
                 .with("format", format)
-                .with("filter", filter));
+                .with("filter", LoggedFilters.of(filter)));
     }
 
     private static AuditEntry of(Decision decision, String event) {

@@ -14,6 +14,7 @@ import org.hito.audit.Amendable;
 import org.hito.audit.AuditEntry;
 import org.hito.audit.AuditLog;
 import org.hito.audit.AuditStream;
+import org.hito.audit.LoggedFilters;
 import org.hito.audit.SharedAuditEvents;
 import org.hito.command.SubjectLoader;
 import org.hito.command.Target;
@@ -157,7 +158,7 @@ public class Organisations implements SubjectLoader<Organisation> {
         requireReader();
         auditLog.record(AuditEntry.of(AuditStream.SYSTEM, OrganisationAuditEvents.REGISTER_EXPORTED)
                 .with("format", format)
-                .with("filter", filterParameters));
+                .with("filter", LoggedFilters.of(filterParameters)));
     }
 
     public Organisation get(UUID id) {

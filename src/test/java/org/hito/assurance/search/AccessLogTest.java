@@ -3,19 +3,26 @@ package org.hito.assurance.search;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.get;
 
+import java.net.URI;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import java.util.stream.Stream;
+import org.hito.audit.AuditEntry;
+import org.hito.audit.AuditLog;
+import org.hito.audit.AuditStream;
 import org.hito.creation.phase.CreationFixture;
 import org.hito.creation.phase.CreationFixture.Stage;
 import org.hito.platform.MovableClock;
 import org.hito.testing.Answer;
+import org.hito.testing.Api;
 import org.hito.testing.As;
 import org.hito.testing.HitoTest;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.jdbc.core.JdbcTemplate;
@@ -54,7 +61,7 @@ class AccessLogTest {
     void everyPageAndApiReadOfAnAuditorIsLoggedOnce() {
         Stage stage = fixture.registered();
         String initiative = "/initiatives/" + stage.initiative();
-        List<String> pages = List.of("/", "/actors?q=textil", "/minutes", initiative + "/needs", "/audit/search");
+        List<String> pages = List.of("/", "/actors?kind=FIRM", "/minutes", initiative + "/needs", "/audit/search");
         List<String> endpoints = List.of("/api/actors", "/api/tables", "/api" + initiative);
 
         pages.forEach(it -> Answer.of(mvc, 200, get(it).with(as.visitor(auditor))));
@@ -82,7 +89,63 @@ class AccessLogTest {
     @Test
     void theSecretOfALinkIsNotLogged() {
         Answer.of(mvc, 200, get("/actors?token=abc&q=a").with(as.visitor(auditor)));
-        assertThat(logged("audit.read", auditor, "path")).containsExactly("/actors?token=…&q=a");
+        assertThat(logged("audit.read", auditor, "path")).containsExactly("/actors?token=…&q=…");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "/audit/search?words=%s&from=2026-03-01, /audit/search?words=…&from=2026-03-01",
+        "/api/audit/search?person=%s&kind=task, /api/audit/search?person=…&kind=task",
+        "/audit/search.csv?words=%s&reading=true, /audit/search?words=…&reading=true",
+        "/search?q=%s, /search?q=…",
+        "/bodies?called=%s, /bodies?called=…",
+        "/people?q=%s&role=DIRECTOR&export=xlsx, /people?q=…&role=DIRECTOR&export=xlsx",
+        "/api/actors.csv?q=%s&municipality=San+Gil, /api/actors.csv?q=…&municipality=San Gil",
+        "/api/decisions/export?format=csv&q=%s, /api/decisions/export?format=csv&q=…"
+    })
+    void aSearchIsLoggedWithItsFiltersAndWithoutItsText(String url, String expected) {
+        String name = "penuela" + UUID.randomUUID().toString().substring(0, 8);
+
+        Answer.bytes(
+                mvc,
+                200,
+                get(URI.create(url.formatted(name)))
+                        .with(url.startsWith("/api") ? as.person(auditor) : as.visitor(auditor)));
+
+        assertThat(entriesWith(name)).isZero();
+        assertThat(Stream.of("audit.read", "audit.exported").flatMap(it -> logged(it, auditor, "path").stream()))
+                .containsExactly(expected);
+    }
+
+    @Test
+    void anErasureRemovesTheNameFromEarlierSearchesAndCheckingItDoesNotBringItBack(@Autowired AuditLog log) {
+        Api api = new Api(mvc, as);
+        UUID admin = fixture.person("admin", "ADMINISTRATOR");
+        String surname = "Mora" + UUID.randomUUID().toString().substring(0, 8);
+        String name = "Rosa " + surname;
+        UUID person = fixture.person("rosa", null);
+        api.call(200, admin, "PATCH /api/people/" + person, Map.of("displayName", name));
+        fixture.inTransaction(() -> {
+            for (String event : List.of("audit.read", "audit.exported")) {
+                log.record(AuditEntry.of(AuditStream.SYSTEM, event).with("path", "/audit/search?words=" + name));
+            }
+            for (String event : List.of("actor.register-exported", "council.decisions-exported")) {
+                log.record(AuditEntry.of(AuditStream.SYSTEM, event)
+                        .with("format", "csv")
+                        .with("filter", Map.of("q", name)));
+            }
+            return person;
+        });
+
+        api.call(204, admin, "POST /api/people/" + person + "/erasure", Map.of("ground", "REQUEST"));
+        assertThat(entriesWith(surname)).isZero();
+
+        api.get(auditor, "/api/audit/search?words=" + name);
+        assertThat(entriesWith(surname)).isZero();
+    }
+
+    private Integer entriesWith(String text) {
+        return jdbc.queryForObject("SELECT count(*) FROM audit_value WHERE position(? IN data) > 0", Integer.class, text);
     }
 
     @Test

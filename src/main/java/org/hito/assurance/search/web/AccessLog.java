@@ -14,6 +14,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 import org.hito.audit.AccessAuditWriter;
 import org.hito.audit.AccessAuditWriter.Export;
+import org.hito.audit.LoggedFilters;
 import org.hito.identity.People;
 import org.hito.identity.Role;
 import org.hito.platform.ActingUser;
@@ -44,7 +45,6 @@ class AccessLog {
             Map.of("application/pdf", "pdf", "application/zip", "zip", "text/csv", "csv");
 
     private static final Pattern TOKEN = Pattern.compile("(?<=^token=|&token=)[^&]*");
-    private static final String HIDDEN = "…";
 
     private record Fragment(UUID reader, String address) {}
 
@@ -115,9 +115,9 @@ class AccessLog {
         String path = RequestPaths.of(request);
         if (request.getAttribute(HandlerMapping.URI_TEMPLATE_VARIABLES_ATTRIBUTE) instanceof Map<?, ?> variables
                 && variables.get("secret") instanceof String secret) {
-            path = path.replace(secret, HIDDEN);
+            path = path.replace(secret, LoggedFilters.HIDDEN);
         }
         String query = request.getQueryString();
-        return query == null ? path : path + "?" + TOKEN.matcher(query).replaceAll(HIDDEN);
+        return query == null ? path : path + "?" + TOKEN.matcher(query).replaceAll(LoggedFilters.HIDDEN);
     }
 }
