@@ -22,6 +22,8 @@ import java.util.regex.Pattern;
 import org.hito.council.minutes.MinutesFixture;
 import org.hito.identity.NewCredentials;
 import org.hito.identity.password.ForgottenPassword;
+import org.hito.identity.provider.ExternalSignIn;
+import org.hito.identity.provider.VerifiedAccount;
 import org.hito.platform.MovableClock;
 import org.hito.testing.Answer;
 import org.hito.testing.Api;
@@ -150,6 +152,64 @@ class SignInByMailTest {
             assertThat(request(person)).isNotNull();
             assertThat(mails(person)).filteredOn(LINK.asPredicate()).isEmpty();
         }
+    }
+
+    @Test
+    void somebodyWhoHasOnlyUsedAProviderGetsAPasswordOnlyFromAnAdministrator(@Autowired ExternalSignIn provider)
+            throws Exception {
+        UUID person = addedWithoutPassword();
+        forgotten.requestLink(address(person), PAGE, person.toString()).join();
+        Matcher earlier = link(person);
+        provider.link(person, new VerifiedAccount("chamber", "https://id.example", person.toString(), Map.of()));
+
+        assertThat(send(get(URI.create(earlier.group()))).getStatus()).isEqualTo(404);
+        forgotten.requestLink(address(person), PAGE, person.toString()).join();
+        assertThat(mails(person)).filteredOn(LINK.asPredicate()).hasSize(1);
+
+        assertThat(resetByLink(person, as.view("admin").id())).isNotNull();
+        forgotten.requestLink(address(person), PAGE, person.toString()).join();
+        assertThat(mails(person)).filteredOn(LINK.asPredicate()).hasSize(2);
+    }
+
+    @Test
+    void noLinkGoesToAnAddressThatWasChangedInTheDatabaseUntilItIsCorrected() throws Exception {
+        administer(200, patch("/api/people/" + member), "{\"email\":\"true-" + address(member) + "\"}");
+        forgeAddress(member);
+
+        forgotten.requestLink(address(member), PAGE, member.toString()).join();
+        request(member);
+        assertThat(mails(member)).filteredOn(LINK.asPredicate()).isEmpty();
+
+        administer(200, patch("/api/people/" + member), "{\"email\":\"new-" + address(member) + "\"}");
+        forgotten.requestLink("new-" + address(member), PAGE, member.toString()).join();
+        assertThat(mails(member)).filteredOn(LINK.asPredicate()).hasSize(1);
+    }
+
+    @Test
+    void noInvitationGoesToAnAddressThatWasChangedInTheDatabase() throws Exception {
+        Api api = new Api(mvc, as);
+        UUID admin = as.view("admin").id();
+        Map<String, String> invited = Map.of("displayName", "Eva Paz", "email", "invited-" + address(member));
+        UUID person = UUID.fromString(api.call(201, admin, "POST /api/invitations", invited)
+                .get("person")
+                .asString());
+        forgeAddress(person);
+
+        api.call(409, admin, "POST /api/invitations/" + person + "/again", Map.of());
+
+        api.call(200, admin, "PATCH /api/people/" + person, invited);
+        api.call(201, admin, "POST /api/invitations/" + person + "/again", Map.of());
+    }
+
+    @Test
+    void reopeningAnAccountRevivesNoSignInLink() throws Exception {
+        Cookie browser = request(member);
+        Matcher link = link(member);
+
+        administer(200, patch("/api/people/" + member), "{\"enabled\":false}");
+        administer(200, patch("/api/people/" + member), "{\"enabled\":true}");
+
+        assertThat(confirm(link, browser).getStatus()).isEqualTo(404);
     }
 
     @Test
@@ -300,6 +360,18 @@ class SignInByMailTest {
                 .params(address(person), person)
                 .update();
         return person;
+    }
+
+    private UUID addedWithoutPassword() throws Exception {
+        UUID person = community.person("member", null);
+        administer(200, patch("/api/people/" + person), "{\"email\":\"" + address(person) + "\"}");
+        return person;
+    }
+
+    private void forgeAddress(UUID person) {
+        jdbc.sql("UPDATE person SET email = ? WHERE id = ?")
+                .params(address(person), person)
+                .update();
     }
 
     private static String address(UUID person) {

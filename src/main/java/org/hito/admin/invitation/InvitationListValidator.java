@@ -18,6 +18,7 @@ import org.hito.admin.invitation.PeopleList.SkippedTotalRow;
 import org.hito.identity.Role;
 import org.hito.identity.SeatsToFill;
 import org.hito.identity.invitation.InvitationRules;
+import org.hito.identity.person.AccountAddresses;
 import org.hito.identity.person.PersonRules;
 import org.hito.platform.InvalidData;
 import org.hito.platform.NameNormaliser;
@@ -45,12 +46,15 @@ class InvitationListValidator {
     private final MessageSource texts;
     private final Vocabulary<Role> roleWords;
     private final InvitationRules invitations;
+    private final AccountAddresses addresses;
 
-    InvitationListValidator(PersonRules rules, MessageSource texts, InvitationRules invitations) {
+    InvitationListValidator(
+            PersonRules rules, MessageSource texts, InvitationRules invitations, AccountAddresses addresses) {
         this.rules = rules;
         this.texts = texts;
         this.roleWords = Vocabulary.of(texts, Role.class);
         this.invitations = invitations;
+        this.addresses = addresses;
     }
 
     PeopleList read(Upload upload) {
@@ -59,9 +63,14 @@ class InvitationListValidator {
         List<ListedPerson> all = rows(sheet).map(it -> person(sheet, it, seen)).toList();
         Set<String> here = invitations.usedAddresses(seen.keySet());
         Set<String> names = invitations.accountNames();
-        Predicate<ListedPerson> known = it -> it.email().isEmpty()
-                ? names.contains(NameNormaliser.of(it.displayName()))
-                : here.contains(it.email().toLowerCase(Locale.ROOT));
+        Set<String> held = addresses.held(seen.keySet());
+        // A withdrawn invitation frees its address for others, but an old list must not invite the same person again.
+        Predicate<ListedPerson> known = it -> {
+            String email = it.email().toLowerCase(Locale.ROOT);
+            return held.contains(email)
+                    || ((email.isEmpty() || here.contains(email))
+                            && names.contains(NameNormaliser.of(it.displayName())));
+        };
         VacantSeatMatcher seats = new VacantSeatMatcher(
                 sheet.has(PersonField.SEAT.name()) ? invitations.vacantSeats() : List.of(), texts);
         Map<Integer, String> namedSeats =

@@ -6,11 +6,13 @@ import java.util.function.Predicate;
 import org.hito.identity.Role;
 import org.hito.identity.account.PeopleRegister;
 import org.hito.initiative.Initiative;
+import org.hito.initiative.InitiativeStatus;
 import org.hito.initiative.Initiatives;
 import org.hito.initiative.Team;
 import org.hito.initiative.TeamRole;
 import org.hito.initiative.team.TeamMembership;
 import org.hito.platform.ListenerOrder;
+import org.hito.platform.PlausibilityWarnings;
 import org.springframework.context.event.EventListener;
 import org.springframework.core.annotation.Order;
 import org.springframework.stereotype.Component;
@@ -26,13 +28,19 @@ class EndMemberships {
     private final TeamMembership membership;
     private final Initiatives initiatives;
     private final HandOverInitiative handOverInitiative;
+    private final PlausibilityWarnings warnings;
 
     EndMemberships(
-            Team team, TeamMembership membership, Initiatives initiatives, HandOverInitiative handOverInitiative) {
+            Team team,
+            TeamMembership membership,
+            Initiatives initiatives,
+            HandOverInitiative handOverInitiative,
+            PlausibilityWarnings warnings) {
         this.team = team;
         this.membership = membership;
         this.initiatives = initiatives;
         this.handOverInitiative = handOverInitiative;
+        this.warnings = warnings;
     }
 
     @EventListener
@@ -59,6 +67,9 @@ class EndMemberships {
 
     private void end(Team.Member member) {
         Initiative initiative = initiatives.get(member.initiative());
+        if (member.role() == TeamRole.DIRECTOR && initiative.status() != InitiativeStatus.CLOSED) {
+            warnings.raise("DIRECTOR_LEAVES", initiative.name(), initiative.reference());
+        }
         if (member.role() == TeamRole.DIRECTOR && member.person().equals(initiative.standIn())) {
             handOverInitiative.returnToDirector(initiative, null);
         } else {

@@ -69,11 +69,11 @@ public class AccountProvisioning {
      * Creates an account without a password or roles.
      *
      * @param wished the basis of the username; a number is appended if it is taken
-     * @param email ignored if it is invalid
+     * @param email ignored if it is invalid or another account's
      */
     @Transactional(propagation = Propagation.MANDATORY)
     public PersonView open(String wished, String displayName, @Nullable String email) {
-        boolean mail = email != null && !rules.check().email(email).refuses();
+        boolean mail = email != null && !rules.check().newEmail(email).refuses();
         Person person = new Person(
                 UUID.randomUUID(),
                 usernames.of(wished, "persona"),

@@ -7,6 +7,8 @@ import org.hito.identity.DemoProfile;
 import org.hito.identity.FirmNames;
 import org.hito.identity.IdentityAuditEvents;
 import org.hito.identity.PersonView;
+import org.hito.identity.person.AccessReopened;
+import org.hito.identity.person.AccountAddresses;
 import org.hito.identity.person.RequestPersonCache;
 import org.hito.identity.token.Tokens;
 import org.hito.platform.NameNormaliser;
@@ -33,6 +35,7 @@ public class FirmAccounts {
     private final Clock clock;
     private final DemoProfile demo;
     private final ApplicationEventPublisher events;
+    private final AccountAddresses addresses;
 
     FirmAccounts(
             PersonRepository people,
@@ -44,7 +47,8 @@ public class FirmAccounts {
             AuditLog auditLog,
             Clock clock,
             DemoProfile demo,
-            ApplicationEventPublisher events) {
+            ApplicationEventPublisher events,
+            AccountAddresses addresses) {
         this.people = people;
         this.usernames = usernames;
         this.passwords = passwords;
@@ -55,10 +59,12 @@ public class FirmAccounts {
         this.clock = clock;
         this.demo = demo;
         this.events = events;
+        this.addresses = addresses;
     }
 
     @Transactional(propagation = Propagation.MANDATORY)
     public UUID open(FirmNames.Firm firm, String displayName, String email) {
+        addresses.requireFree(email);
         String username = usernames.of(NameNormaliser.withoutLegalForm(firm.name()), "firm");
         Person person = new Person(
                 UUID.randomUUID(), username, displayName, email, null, true, demo.on(), clock.instant(), null);
@@ -74,14 +80,16 @@ public class FirmAccounts {
     public PasswordChange.Link link(UUID id) {
         Person person = person(id).requireEditable();
         if (!person.enabled) {
+            addresses.requireFree(person.email);
             person.enabled = true;
             people.save(person);
+            events.publishEvent(new AccessReopened(id));
             auditLog.record(PeopleRegister.entry(IdentityAuditEvents.PERSON_ENABLED, person));
         }
         return passwords.link(id);
     }
 
-    /** Closes the account, and ends its sessions and tokens at once. */
+    /** Closes the account, and ends its sessions, tokens and password links at once. */
     @Transactional(propagation = Propagation.MANDATORY)
     public void close(UUID id) {
         Person person = person(id);
@@ -89,6 +97,7 @@ public class FirmAccounts {
             person.enabled = false;
             people.save(person);
             tokens.revokeAll(id);
+            passwords.dropLinks(id);
             sessions.endAll(person.username);
             request.forget(id);
             auditLog.record(PeopleRegister.entry(IdentityAuditEvents.PERSON_DISABLED, person));

@@ -116,7 +116,7 @@ public class FirstAdministrator implements ApplicationRunner {
         String username = claim.username.strip().toLowerCase(Locale.ROOT);
         String email = claim.email == null ? null : claim.email.strip();
         PersonRules.Check check = rules.check().username(username).displayName(claim.displayName);
-        ("".equals(email) ? check.refuse("email", "required") : check.email(email))
+        ("".equals(email) ? check.refuse("email", "required") : check.newEmail(email))
                 .password("password", claim.password, username)
                 .enforce();
         Person person = new Person(

@@ -39,6 +39,13 @@ public class PasswordChange {
     /** How long a password that was set through a mailed link does not count for signing or adding a credential. */
     public static final Duration RESET_DELAY = Duration.ofHours(24);
 
+    /**
+     * SQL for an account {@code p} that has only used an identity provider. It gets no password by mail, which would keep it
+     * open after the provider has removed the person.
+     */
+    public static final String PROVIDER_ONLY =
+            "(p.password_hash IS NULL AND EXISTS (SELECT 1 FROM person_account a WHERE a.person = p.id))";
+
     private final PersonRepository people;
     private final JdbcClient jdbc;
     private final PasswordEncoder passwords;
@@ -148,7 +155,10 @@ public class PasswordChange {
 
     /** Returns the person that a link is for, while it is valid. */
     public Optional<PersonView> ofLink(String token) {
-        return jdbc.sql("SELECT person FROM password_link WHERE hash = :hash AND expires_at > :now")
+        return jdbc.sql("""
+                        SELECT p.id FROM password_link l JOIN person p ON p.id = l.person
+                        WHERE l.hash = :hash AND l.expires_at > :now AND NOT (l.delayed AND %s)
+                        """.formatted(PROVIDER_ONLY))
                 .param("hash", SecretToken.hash(token))
                 .param("now", PeopleQueries.utc(clock.instant()))
                 .query(UUID.class)
@@ -220,7 +230,7 @@ public class PasswordChange {
         dropLinks(closed.person());
     }
 
-    private void dropLinks(UUID person) {
+    void dropLinks(UUID person) {
         jdbc.sql("DELETE FROM password_link WHERE person = :person")
                 .param("person", person)
                 .update();

@@ -14,6 +14,8 @@ import org.hito.identity.DemoProfile;
 import org.hito.identity.IdentityAuditEvents;
 import org.hito.identity.Role;
 import org.hito.identity.SeatsOfPerson;
+import org.hito.identity.person.AccessReopened;
+import org.hito.identity.person.AccountAddresses;
 import org.hito.identity.person.FirmOfPerson;
 import org.hito.identity.person.PersonRecords;
 import org.hito.identity.person.PersonRules;
@@ -44,6 +46,7 @@ public class PeopleRegister {
     private final ApplicationEventPublisher events;
     private final FirmOfPerson firms;
     private final ObjectProvider<SeatsOfPerson> seats;
+    private final AccountAddresses addresses;
 
     PeopleRegister(
             PersonRepository people,
@@ -57,7 +60,8 @@ public class PeopleRegister {
             DemoProfile demo,
             ApplicationEventPublisher events,
             FirmOfPerson firms,
-            ObjectProvider<SeatsOfPerson> seats) {
+            ObjectProvider<SeatsOfPerson> seats,
+            AccountAddresses addresses) {
         this.people = people;
         this.jdbc = jdbc;
         this.rules = rules;
@@ -70,6 +74,7 @@ public class PeopleRegister {
         this.events = events;
         this.firms = firms;
         this.seats = seats;
+        this.addresses = addresses;
     }
 
     /** Published when a person can no longer sign in, in the transaction that closes the account. */
@@ -113,7 +118,7 @@ public class PeopleRegister {
         PersonRules.Check check = rules.check()
                 .username(username)
                 .displayName(input.displayName)
-                .email(email)
+                .newEmail(email)
                 .roles(input.roles);
         UUID firm = firms.resolve(input.firm, input.roles, false, check);
         if (people.findByUsername(username).isPresent()) {
@@ -163,6 +168,10 @@ public class PeopleRegister {
             }
         }
         if (input.enabled != null) {
+            boolean sameAddress = addressBefore != null && addressBefore.equalsIgnoreCase(person.email);
+            if (input.enabled && !wasEnabled && sameAddress && addresses.freedBy(id)) {
+                addresses.holder(addressBefore).ifPresent(it -> check.refuse("email", "option", it));
+            }
             person.enabled = input.enabled;
         }
         if (input.firm != null) {
@@ -208,7 +217,9 @@ public class PeopleRegister {
         }
         if (input.email != null && !Objects.equals(blankToNull(input.email), person.email)) {
             String email = blankToNull(input.email);
-            check.email(email);
+            if (email != null && !email.equalsIgnoreCase(person.email)) {
+                check.newEmail(email);
+            }
             changed = changed(changed, "email", person, person.email, email);
             person.email = email;
         }
@@ -246,6 +257,9 @@ public class PeopleRegister {
         if (shutOut) {
             tokens.revokeAll(person.id);
             events.publishEvent(new AccessClosed(person.id));
+        }
+        if (!wasEnabled && person.enabled) {
+            events.publishEvent(new AccessReopened(person.id));
         }
         if (!after.equals(before)) {
             events.publishEvent(new RolesChanged(person.id, before, after));

@@ -39,7 +39,7 @@ public class InvitationRules {
                 .set();
     }
 
-    /** Those of these lower-case email addresses that an account already has. */
+    /** Those of these lower-case email addresses that any account has, even that of a withdrawn invitation. */
     public Set<String> usedAddresses(Collection<String> emails) {
         return Set.copyOf(jdbc.sql("SELECT DISTINCT lower(email) FROM person WHERE lower(email) = ANY (?)")
                 .param(emails.toArray(String[]::new))
@@ -60,11 +60,8 @@ public class InvitationRules {
     PersonRules.Check check(PersonInvitations.NewInvitation request) {
         PersonRules.Check check = rules.check()
                 .displayName(request.displayName())
-                .email(request.email().isBlank() ? null : request.email().strip())
+                .newEmail(request.email().isBlank() ? null : request.email().strip())
                 .roles(request.roles());
-        if (!request.email().isBlank()) {
-            holder(request.email().strip()).stream().findFirst().ifPresent(it -> check.refuse("email", "option", it));
-        }
         UUID seat = request.seat();
         if (seat != null) {
             if (request.roles().stream().anyMatch(Set.of(Role.ADMINISTRATOR, Role.AUDITOR)::contains)) {
@@ -74,13 +71,5 @@ public class InvitationRules {
             }
         }
         return check;
-    }
-
-    /** The names of people who already have this address. Inviting it would create a duplicate account. */
-    private List<String> holder(String email) {
-        return jdbc.sql("SELECT display_name FROM person WHERE lower(email) = lower(:email) ORDER BY created_at")
-                .param("email", email)
-                .query(String.class)
-                .list();
     }
 }

@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.UUID;
 import org.hito.identity.SecretToken;
 import org.hito.identity.account.PeopleRegister;
+import org.hito.identity.person.AccessReopened;
 import org.hito.platform.Rows;
 import org.hito.platform.list.SortKey;
 import org.hito.platform.list.SqlSource;
@@ -108,14 +109,23 @@ class InvitationTable {
                 .update();
     }
 
-    /** Ends the open link, and gives it a secret that nobody has. The invitation can be sent again. */
     @EventListener
     void on(PeopleRegister.AddressChanged changed) {
+        endLink(changed.person());
+    }
+
+    @EventListener
+    void on(AccessReopened reopened) {
+        endLink(reopened.person());
+    }
+
+    /** Ends the open link, and gives it a secret that nobody has. The invitation can be sent again. */
+    private void endLink(UUID person) {
         jdbc.sql(
                         "UPDATE invitation SET hash = :hash, expires_at = least(expires_at, :now) WHERE person = :person AND taken_up_at IS NULL")
                 .param("hash", SecretToken.hash(SecretToken.random()))
                 .param("now", now())
-                .param("person", changed.person())
+                .param("person", person)
                 .update();
     }
 

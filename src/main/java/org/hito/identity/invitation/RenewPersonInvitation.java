@@ -9,7 +9,10 @@ import org.hito.identity.People;
 import org.hito.identity.Role;
 import org.hito.identity.account.PeopleRegister;
 import org.hito.identity.account.PersonId;
+import org.hito.identity.person.AccountAddresses;
+import org.hito.identity.person.AlteredAddresses;
 import org.hito.platform.Permission;
+import org.hito.platform.StateConflict;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
 
@@ -31,11 +34,20 @@ public class RenewPersonInvitation
     private final PersonInvitations invitations;
     private final PeopleRegister register;
     private final People people;
+    private final AccountAddresses addresses;
+    private final AlteredAddresses altered;
 
-    RenewPersonInvitation(PersonInvitations invitations, PeopleRegister register, People people) {
+    RenewPersonInvitation(
+            PersonInvitations invitations,
+            PeopleRegister register,
+            People people,
+            AccountAddresses addresses,
+            AlteredAddresses altered) {
         this.invitations = invitations;
         this.register = register;
         this.people = people;
+        this.addresses = addresses;
+        this.altered = altered;
     }
 
     @Override
@@ -47,9 +59,16 @@ public class RenewPersonInvitation
     public PersonInvitations.IssuedInvitation execute(PersonId id, RenewalRequest input, InputCheck check) {
         UUID person = id.value();
         Invitation before = invitations.open(person);
+        boolean byHand = Boolean.TRUE.equals(input.byHand) || before.email() == null;
+        if (!byHand && invitations.byMail() && altered.isAltered(person)) {
+            throw new StateConflict("problem.address-altered");
+        }
         if (before.state() == Invitation.State.WITHDRAWN) {
+            if (addresses.freedBy(person)) {
+                addresses.requireFree(before.email());
+            }
             register.change(person, new PeopleRegister.Change(null, null, null, true, null));
         }
-        return invitations.send(person, Boolean.TRUE.equals(input.byHand) || before.email() == null, null);
+        return invitations.send(person, byHand, null);
     }
 }

@@ -13,6 +13,7 @@ import org.hito.identity.People;
 import org.hito.identity.PersonView;
 import org.hito.identity.Role;
 import org.hito.identity.account.PasswordChange;
+import org.hito.identity.person.AlteredAddresses;
 import org.hito.identity.signin.SignInThrottle;
 import org.hito.platform.idempotency.Idempotency;
 import org.slf4j.Logger;
@@ -41,6 +42,7 @@ public class ForgottenPassword {
     private final SignInThrottle throttle;
     private final AccountMail mail;
     private final TransactionTemplate transaction;
+    private final AlteredAddresses addresses;
 
     ForgottenPassword(
             JdbcClient jdbc,
@@ -48,13 +50,15 @@ public class ForgottenPassword {
             PasswordChange passwords,
             SignInThrottle throttle,
             AccountMail mail,
-            TransactionTemplate transaction) {
+            TransactionTemplate transaction,
+            AlteredAddresses addresses) {
         this.jdbc = jdbc;
         this.people = people;
         this.passwords = passwords;
         this.throttle = throttle;
         this.mail = mail;
         this.transaction = transaction;
+        this.addresses = addresses;
     }
 
     /** Whether the link can be mailed. Otherwise the user must ask an administrator. */
@@ -86,9 +90,10 @@ public class ForgottenPassword {
 
     private void write(String who, String to) {
         List<UUID> known = jdbc.sql("""
-                        SELECT id FROM person WHERE email IS NOT NULL AND (username = :who OR lower(email) = :who)
+                        SELECT id FROM person p WHERE email IS NOT NULL AND (username = :who OR lower(email) = :who)
+                          AND enabled AND NOT %s
                         ORDER BY created_at LIMIT :most
-                        """)
+                        """.formatted(PasswordChange.PROVIDER_ONLY))
                 .param("who", who)
                 .param("most", MOST)
                 .query(UUID.class)
@@ -96,7 +101,7 @@ public class ForgottenPassword {
         people.addressees(known)
                 .values()
                 .forEach(reader -> transaction.executeWithoutResult(status -> {
-                    Optional<PersonView> person = people.find(reader.id());
+                    Optional<PersonView> person = people.find(reader.id()).filter(it -> !addresses.isAltered(it.id()));
                     person.ifPresent(it -> mail.write(
                             it.id(),
                             null,

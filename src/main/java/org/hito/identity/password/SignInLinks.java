@@ -20,6 +20,8 @@ import org.hito.identity.People;
 import org.hito.identity.PersonView;
 import org.hito.identity.SecretToken;
 import org.hito.identity.account.PeopleRegister;
+import org.hito.identity.person.AccessReopened;
+import org.hito.identity.person.AlteredAddresses;
 import org.hito.identity.person.PeopleQueries;
 import org.hito.identity.signin.SignInThrottle;
 import org.slf4j.Logger;
@@ -58,6 +60,7 @@ public class SignInLinks {
     private final AuditLog auditLog;
     private final TransactionTemplate transaction;
     private final Clock clock;
+    private final AlteredAddresses addresses;
 
     SignInLinks(
             JdbcClient jdbc,
@@ -68,7 +71,8 @@ public class SignInLinks {
             DemoProfile demo,
             AuditLog auditLog,
             TransactionTemplate transaction,
-            Clock clock) {
+            Clock clock,
+            AlteredAddresses addresses) {
         this.jdbc = jdbc;
         this.rule = rule;
         this.mail = mail;
@@ -78,6 +82,7 @@ public class SignInLinks {
         this.auditLog = auditLog;
         this.transaction = transaction;
         this.clock = clock;
+        this.addresses = addresses;
     }
 
     public boolean offered() {
@@ -112,7 +117,9 @@ public class SignInLinks {
                 .param("max", MAX_ACCOUNTS_PER_ADDRESS)
                 .query(UUID.class)
                 .list();
-        people.all(accounts).values().forEach(it -> sendTo(it, browser, to));
+        people.all(accounts).values().stream()
+                .filter(it -> !addresses.isAltered(it.id()))
+                .forEach(it -> sendTo(it, browser, to));
     }
 
     private void sendTo(PersonView person, String browser, String to) {
@@ -158,19 +165,24 @@ public class SignInLinks {
     /** Uses up all links of the holder. Of two concurrent requests, only one succeeds. */
     @Transactional
     public Optional<PersonView> redeem(String token, String browser) {
-        Optional<PersonView> person = holder(token, browser)
-                .filter(it -> jdbc.sql("DELETE FROM sign_in_link WHERE person = ?")
-                                .param(it.id())
-                                .update()
-                        > 0);
+        Optional<PersonView> person = holder(token, browser).filter(it -> deleteLinks(it.id()) > 0);
         person.ifPresent(it -> log(IdentityAuditEvents.SIGN_IN_LINK_USED, it));
         return person;
     }
 
     @EventListener
     void on(PeopleRegister.AddressChanged changed) {
-        jdbc.sql("DELETE FROM sign_in_link WHERE person = ?")
-                .param(changed.person())
+        deleteLinks(changed.person());
+    }
+
+    @EventListener
+    void on(AccessReopened reopened) {
+        deleteLinks(reopened.person());
+    }
+
+    private int deleteLinks(UUID person) {
+        return jdbc.sql("DELETE FROM sign_in_link WHERE person = ?")
+                .param(person)
                 .update();
     }
 

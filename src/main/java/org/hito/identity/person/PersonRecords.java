@@ -45,7 +45,7 @@ public class PersonRecords implements RecordDeclaration, AuditBackfill {
     private static final String PERSON = "person";
     private static final String NAME = "name";
     private static final String USERNAME = "username";
-    private static final String ACCOUNT = "account";
+    static final String ACCOUNT = "account";
     private static final String ROLE = "role";
     private static final String ALL = "/people";
     private static final Set<String> GIVEN =

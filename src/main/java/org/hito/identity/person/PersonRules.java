@@ -23,9 +23,11 @@ public class PersonRules {
     private static final Pattern EMAIL = Pattern.compile("[^\\s@\\p{Cntrl}]+@[^\\s@\\p{Cntrl}]+\\.[^\\s@\\p{Cntrl}]+");
 
     private final MessageSource texts;
+    private final AccountAddresses addresses;
 
-    PersonRules(MessageSource texts) {
+    PersonRules(MessageSource texts, AccountAddresses addresses) {
         this.texts = texts;
+        this.addresses = addresses;
     }
 
     public Check check() {
@@ -66,6 +68,14 @@ public class PersonRules {
                                     && EMAIL.matcher(email).matches())
                     ? this
                     : refuse("email", "pattern");
+        }
+
+        /** An address that an account is about to get must be well-formed and nobody else's. */
+        public Check newEmail(@Nullable String email) {
+            if (!check().email(email).refuses()) {
+                addresses.holder(email).ifPresent(it -> refuse("email", "option", it));
+            }
+            return email(email);
         }
 
         /** An auditor verifies what others do, and so may have no other role. */

@@ -51,7 +51,7 @@ public class SignIn {
     }
 
     /**
-     * @param typedName a username, or a mail address that only one person has
+     * @param typedName a username, or a mail address that only one open account with a password has
      * @throws TooManyRequests after too many failures
      */
     public Optional<PersonView> byPassword(String typedName, String password, String address) {
@@ -113,9 +113,11 @@ public class SignIn {
 
     private Optional<Credentials> credentials(String username) {
         return jdbc.sql("""
-                        SELECT id, username, password_hash FROM person
+                        SELECT id, username, password_hash FROM person p
                         WHERE password_hash IS NOT NULL AND (:demo OR NOT demo) AND (username = :username
-                          OR lower(email) = :username AND 1 = (SELECT count(*) FROM person WHERE lower(email) = :username))
+                          OR lower(email) = :username AND NOT EXISTS (SELECT 1 FROM person o
+                            WHERE lower(o.email) = :username AND o.id <> p.id AND o.enabled AND o.password_hash IS NOT NULL))
+                        ORDER BY created_at LIMIT 1
                         """)
                 .param("username", username)
                 .param("demo", demo.on())

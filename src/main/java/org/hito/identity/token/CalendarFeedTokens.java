@@ -13,9 +13,11 @@ import org.hito.identity.IdentityAuditEvents;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
 import org.hito.identity.SecretToken;
+import org.hito.identity.person.AccessReopened;
 import org.hito.identity.person.PeopleQueries;
 import org.hito.platform.CurrentUser;
 import org.hito.platform.NotFound;
+import org.springframework.context.event.EventListener;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
@@ -66,13 +68,22 @@ public class CalendarFeedTokens {
 
     @Transactional
     public void withdraw() {
-        int gone = jdbc.sql("DELETE FROM calendar_address WHERE person = ?")
-                .param(currentUser.person())
-                .update();
-        if (gone == 0) {
+        if (delete(currentUser.person()) == 0) {
             throw new NotFound("problem.calendar-address-not-found");
         }
         auditLog.record(AuditEntry.of(AuditStream.SYSTEM, IdentityAuditEvents.CALENDAR_ADDRESS_WITHDRAWN));
+    }
+
+    /** Deletes the URL now rather than at closing, so that this also covers accounts that an earlier release closed. */
+    @EventListener
+    void on(AccessReopened reopened) {
+        delete(reopened.person());
+    }
+
+    private int delete(UUID person) {
+        return jdbc.sql("DELETE FROM calendar_address WHERE person = ?")
+                .param(person)
+                .update();
     }
 
     /** Returns when the current user created their URL, if they have one. */

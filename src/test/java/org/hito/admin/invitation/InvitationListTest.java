@@ -227,6 +227,22 @@ class InvitationListTest {
     }
 
     @Test
+    void theAddressOfAWithdrawnInvitationIsFreeForSomebodyElse(@Autowired JdbcTemplate jdbc) throws Exception {
+        String mail = UUID.randomUUID() + "@ejemplo.org";
+        String rows = "Nombre,Correo\n%s " + mail.substring(0, 8) + "," + mail;
+        String list = brought(rows.formatted("Zoila")).andReturn().getResponse().getHeader("Location");
+        mvc.perform(post(list + "/send").with(as.person("admin"))).andExpect(status().isCreated());
+        brought(rows.formatted("Berta")).andExpect(jsonPath("$.known.length()").value(1));
+        UUID person = jdbc.queryForObject("SELECT id FROM person WHERE email = ?", UUID.class, mail);
+
+        mvc.perform(delete("/api/invitations/{id}", person).with(as.person("admin")))
+                .andExpect(status().is2xxSuccessful());
+
+        brought(rows.formatted("Berta")).andExpect(jsonPath("$.known.length()").value(0));
+        brought(rows.formatted("Zoila")).andExpect(jsonPath("$.known.length()").value(1));
+    }
+
+    @Test
     void aListStoredByAnEarlierVersionStillOpens(@Autowired JdbcTemplate jdbc) throws Exception {
         UUID id = UUID.randomUUID();
         jdbc.execute("""

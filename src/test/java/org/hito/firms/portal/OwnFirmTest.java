@@ -251,6 +251,20 @@ class OwnFirmTest {
     }
 
     @Test
+    void aContactGetsNoAccountWhileAnotherAccountHoldsTheAddress() {
+        String first = "/api/contacts/" + contact + "/invitation";
+        invited();
+        firm = firm("Hilos " + UUID.randomUUID());
+        String second = "/api/contacts/" + contact("SERVICES") + "/invitation";
+        assertThat(send(409, stage.director(), post(second), null)).contains("Otra cuenta ya tiene ese correo");
+
+        send(200, stage.director(), delete(first), null);
+
+        send(201, stage.director(), post(second), null);
+        send(409, stage.director(), post(first), null);
+    }
+
+    @Test
     void aContactSeesAndWithdrawsOnlyTheirOwnConsents() {
         contact("NEWS");
         UUID rosa = invited();
