@@ -107,7 +107,7 @@ final class Server implements AutoCloseable {
         List<String> command = new ArrayList<>(start);
         command.addAll(List.of("--server.address=127.0.0.1", "--server.port=" + port, "--hito.data-dir=" + data));
         // background jobs that begin some minutes after a start would affect only one side of a comparison
-        command.addAll(List.of("--hito.checks.after=12h", "--hito.steps.keep=0"));
+        command.addAll(List.of("--hito.checks.after=12h", "--hito.steps.keep=0", "--hito.backup.external=true"));
         // a benchmark is one address and a few people at full speed: the limits are checked but never reached
         Stream.of("public-per-minute", "uploads-per-hour", "exports-per-hour")
                 .forEach(limit -> command.add("--hito.limits." + limit + "=1000000000"));

@@ -4,15 +4,22 @@ import io.swagger.v3.oas.annotations.media.Schema;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalTime;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import org.hito.audit.Checkpoints;
+import org.hito.audit.MessageHold;
+import org.hito.identity.DemoProfile;
 import org.hito.identity.People;
 import org.hito.platform.BackupMonitor;
 import org.hito.platform.CommunityCalendar;
+import org.hito.platform.backup.BackupFile;
 import org.hito.platform.backup.BackupFolder;
 import org.hito.platform.backup.BackupFolder.StoredBackup;
 import org.hito.platform.backup.DatabaseOwnerCredentials;
@@ -22,11 +29,12 @@ import org.hito.platform.scheduling.OnTheHour;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.stereotype.Component;
 
-/** Runs the nightly backups if a backup folder is configured, and reports their status. */
+/** Runs the nightly backups and reports their status. The demonstration makes them only if a folder is configured. */
 @Component
 public class Backups implements BackupMonitor {
 
@@ -43,12 +51,20 @@ public class Backups implements BackupMonitor {
     private final People people;
     private final CommunityCalendar calendar;
     private final Clock clock;
+    private final MessageHold hold;
+
+    /** Whether each file was whole when it was last read. */
+    private final Map<StoredBackup, Boolean> readable = new ConcurrentHashMap<>();
+
     private volatile @Nullable String failure;
 
     Backups(
             @Value("${hito.backup.folder:}") String folder,
             @Value("${hito.backup.at:02:00}") String time,
             @Value("${hito.backup.self-contained:false}") boolean selfContained,
+            @Value("${hito.backup.external:false}") boolean external,
+            DemoProfile demo,
+            MessageHold hold,
             ConfigurableEnvironment environment,
             BackupFolder backupFolder,
             DatabaseOwnerCredentials database,
@@ -56,7 +72,8 @@ public class Backups implements BackupMonitor {
             People people,
             CommunityCalendar calendar,
             Clock clock) {
-        this.wanted = !folder.isBlank();
+        this.wanted = !folder.isBlank() || !(external || demo.on());
+        this.hold = hold;
         this.time = LocalTime.parse(time);
         this.selfContained = selfContained;
         this.environment = environment;
@@ -98,13 +115,15 @@ public class Backups implements BackupMonitor {
     }
 
     BackupStatus currentStatus() {
-        var all = backupFolder.all();
+        var all = backupFolder.all().stream()
+                .filter(it -> readable.getOrDefault(it, true))
+                .toList();
         StoredBackup last = all.isEmpty() ? null : all.get(0);
-        boolean late = wanted
+        boolean late = isActive()
                 && (failure != null
                         || last != null && last.at().isBefore(clock.instant().minus(LATE)));
         return new BackupStatus(
-                wanted,
+                isActive(),
                 backupFolder.folder().toString(),
                 last == null ? null : last.at(),
                 last == null ? null : Math.max(1, last.bytes() >> 20),
@@ -113,35 +132,26 @@ public class Backups implements BackupMonitor {
                 late);
     }
 
-    /** Makes and checks a backup if one is due. Old backups are deleted only after the new one was restored, or read if this computer cannot try that. */
+    /** A restored copy may have the settings of the live installation, and so its folder. */
+    private boolean isActive() {
+        return wanted && !hold.isActive();
+    }
+
+    /** Makes and checks a backup if one is due. Old backups are deleted only after the new one has passed its check. */
     @OnTheHour
     void next() {
-        if (!wanted || !due()) {
+        if (!isActive()) {
             return;
         }
         try {
-            checkpoints.make();
-            Path file = backupFolder.at(clock.instant());
-            TakeBackup backup = new TakeBackup(database, ConfiguredDatabase.data(environment));
-            if (selfContained) {
-                backup.to(file);
-            } else {
-                backup.sharingEvidence(file);
-            }
-            Outcome check = new CheckBackup(environment).of(file);
-            for (StoredBackup old : new BackupRetentionPolicy(calendar.zone()).superfluous(backupFolder.all())) {
-                Files.delete(old.file());
-            }
-            backupFolder.deleteUnusedEvidence();
-            if (check.verified()) {
-                failure = null;
-                LOG.info("Wrote the backup {} and verified it with a test restore", file);
-            } else {
-                failure = check.message();
-                LOG.error("The new backup could not be verified: {}", failure);
+            if (due()) {
+                Outcome check = makeChecked(backupFolder.at(clock.instant()));
+                failure = check.verified() ? null : check.message();
+                LOG.atLevel(check.verified() ? Level.INFO : Level.ERROR).log("New backup: {}", check.message());
+                prune();
             }
         } catch (IOException e) {
-            failure = "An old backup could not be deleted: " + e.getMessage();
+            failure = "A backup could not be renamed or deleted: " + e.getMessage();
             LOG.error("{}", failure);
         } catch (RuntimeException e) {
             failure = String.valueOf(e.getMessage());
@@ -149,9 +159,57 @@ public class Backups implements BackupMonitor {
         }
     }
 
+    /** The file gets its name only after its check, so that no crash leaves an unchecked backup that counts. */
+    private Outcome makeChecked(Path file) throws IOException {
+        Path unchecked = file.resolveSibling("unchecked.zip");
+        try {
+            Files.deleteIfExists(unchecked);
+            checkpoints.make();
+            TakeBackup backup = new TakeBackup(database, ConfiguredDatabase.data(environment), backupFolder.reserve());
+            if (selfContained) {
+                backup.to(unchecked);
+            } else {
+                backup.sharingEvidence(unchecked);
+            }
+            Outcome check = new CheckBackup(environment).of(unchecked);
+            Files.move(unchecked, file, StandardCopyOption.ATOMIC_MOVE);
+            return new Outcome(check.verified(), check.message().replace(unchecked.toString(), file.toString()));
+        } finally {
+            Files.deleteIfExists(unchecked);
+        }
+    }
+
+    /** A damaged file takes no good one's place. It stays until its own time is up, because parts of it may be of use. */
+    private void prune() throws IOException {
+        readable.clear();
+        BackupRetentionPolicy policy = new BackupRetentionPolicy(calendar.zone());
+        List<StoredBackup> all = backupFolder.all();
+        List<StoredBackup> expired = policy.superfluous(all);
+        List<StoredBackup> replaced =
+                policy.superfluous(all.stream().filter(this::isReadable).toList());
+        for (StoredBackup old : all) {
+            if ((isReadable(old) ? replaced : expired).contains(old)) {
+                Files.delete(old.file());
+            }
+        }
+        backupFolder.deleteUnusedEvidence();
+    }
+
     private boolean due() {
         Instant today = calendar.at(calendar.today(), time);
         Instant last = today.isAfter(clock.instant()) ? today.minus(Duration.ofDays(1)) : today;
-        return backupFolder.all().stream().noneMatch(it -> !it.at().isBefore(last));
+        return backupFolder.all().stream().noneMatch(it -> !it.at().isBefore(last) && isReadable(it));
+    }
+
+    private boolean isReadable(StoredBackup backup) {
+        return readable.computeIfAbsent(backup, it -> {
+            try (BackupFile file = BackupFile.open(it.file())) {
+                file.requireReadable();
+                return true;
+            } catch (RuntimeException e) {
+                LOG.warn("A stored backup does not count: {}", e.getMessage());
+                return false;
+            }
+        });
     }
 }

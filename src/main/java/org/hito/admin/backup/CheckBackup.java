@@ -7,6 +7,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.hito.audit.Difference;
 import org.hito.audit.RestoredAuditLog;
 import org.hito.platform.Sha256;
+import org.hito.platform.backup.BackupFailed;
 import org.hito.platform.backup.BackupFile;
 import org.hito.platform.backup.BackupManifest;
 import org.hito.platform.backup.LoadBackup;
@@ -46,7 +47,11 @@ final class CheckBackup {
             BackupManifest contents = file.contents();
             AtomicReference<RestoredDataProblems> result = new AtomicReference<>();
             TemporaryDatabase.runIn(ConfiguredDatabase.data(environment), (database, folder) -> {
-                file.requireDiskSpaceForTrial(folder);
+                try {
+                    file.requireDiskSpaceForTrial(folder);
+                } catch (BackupFailed noRoom) {
+                    throw new NoTemporaryDatabase(noRoom);
+                }
                 RestoredDataProblems restoredDataProblems =
                         new RestoredDataProblems(new LoadBackup(database).onTrial(file));
                 file.unpackCheckpoints(folder);

@@ -9,8 +9,8 @@ import org.springframework.beans.factory.annotation.Value;
 import org.springframework.stereotype.Component;
 
 /**
- * Warns if an installation, other than a demo, makes no backups or does not copy the audit log's signed checkpoints off the
- * server.
+ * Warns if an installation, other than a demo, keeps its backups in the data folder or does not copy the audit log's
+ * signed checkpoints off the server.
  */
 @Component
 class BackupSetupCheck {
@@ -28,8 +28,8 @@ class BackupSetupCheck {
         if (demo.on()) {
             return;
         }
-        if (backupFolder.isBlank() && !externalBackup) {
-            warnings.add(new Warning("no-backup"));
+        if (!externalBackup && !isOutside(backupFolder.strip(), data)) {
+            warnings.add(new Warning("backup-on-same-disk"));
         }
         if (copies.stream().map(String::strip).noneMatch(it -> isOutside(it, data, !mailHost.isBlank()))) {
             warnings.add(new Warning("no-checkpoint-copy"));
@@ -47,7 +47,11 @@ class BackupSetupCheck {
         if (target.startsWith("http://") || target.startsWith("https://")) {
             return true;
         }
-        return !target.isEmpty() && !absolute(Path.of(target)).startsWith(absolute(data));
+        return isOutside(target, data);
+    }
+
+    private static boolean isOutside(String folder, Path data) {
+        return !folder.isEmpty() && !absolute(Path.of(folder)).startsWith(absolute(data));
     }
 
     private static Path absolute(Path path) {

@@ -62,7 +62,7 @@ public class SetupWarnings implements PendingActions {
     }
 
     /**
-     * @param kind a stable identifier for monitoring, such as {@code unknown-setting} or {@code no-backup}
+     * @param kind a stable identifier for monitoring, such as {@code unknown-setting} or {@code messages-held}
      * @param problem what is wrong, in the reader's language
      * @param fix how to correct it, in the reader's language
      */

@@ -23,6 +23,7 @@ import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.stereotype.Component;
+import org.springframework.util.unit.DataSize;
 
 /** The folder that holds the backups. Each file name contains the backup's time. */
 @Component
@@ -34,14 +35,22 @@ public class BackupFolder {
     private static final Pattern NAME = Pattern.compile("hito-(\\d{8}-\\d{6})\\.zip");
 
     private final Path folder;
+    private final long reserve;
 
     @Autowired
     BackupFolder(@Value("${hito.backup.folder:}") String folder, @Value("${hito.data-dir:./data}") Path data) {
-        this(folder.isBlank() ? data.resolve("backups") : Path.of(folder.strip()));
+        this(
+                folder.isBlank() ? data.resolve("backups") : Path.of(folder.strip()),
+                folder.isBlank() ? DataSize.ofGigabytes(1).toBytes() : 0);
     }
 
     public BackupFolder(Path folder) {
+        this(folder, 0);
+    }
+
+    public BackupFolder(Path folder, long reserve) {
         this.folder = folder.toAbsolutePath().normalize();
+        this.reserve = reserve;
     }
 
     /** @param at when it was made */
@@ -49,6 +58,11 @@ public class BackupFolder {
 
     public Path folder() {
         return folder;
+    }
+
+    /** The bytes that a nightly backup and its check must leave free, because the folder shares its disk with the data. */
+    public long reserve() {
+        return reserve;
     }
 
     public Path at(Instant moment) {

@@ -62,9 +62,16 @@ public final class TakeBackup {
     private final DatabaseOwnerCredentials database;
     private final Path checkpoints;
     private final Path erasures;
+    private final long reserve;
 
     /** @param data the folder that contains the checkpoints */
     public TakeBackup(DatabaseOwnerCredentials database, Path data) {
+        this(database, data, 0);
+    }
+
+    /** @param reserve if positive, the bytes that must stay free while the backup is checked on the same disk */
+    public TakeBackup(DatabaseOwnerCredentials database, Path data, long reserve) {
+        this.reserve = reserve;
         this.database = database;
         this.checkpoints = data.toAbsolutePath().normalize().resolve("checkpoints");
         this.erasures = checkpoints.resolveSibling(BackupFile.ERASURES);
@@ -133,18 +140,19 @@ public final class TakeBackup {
                 : message;
     }
 
-    private static void requireDiskSpace(Connection connection, Path folder, @Nullable EvidenceStore store)
+    private void requireDiskSpace(Connection connection, Path folder, @Nullable EvidenceStore store)
             throws SQLException, IOException {
         try (Statement statement = connection.createStatement();
                 ResultSet size = statement.executeQuery(SIZES)) {
             size.next();
             // compressed hexadecimal text takes up to a quarter more than the file itself
             long evidence = store == null ? size.getLong(2) * 5 / 4 : Math.max(0, size.getLong(3) - store.bytes());
-            long needed = size.getLong(1) + evidence;
+            long trial = 2 * size.getLong(1) + (store == null ? size.getLong(2) * 11 / 10 : 0);
+            long needed = size.getLong(1) + evidence + (reserve > 0 ? trial + reserve : 0);
             long free = Files.getFileStore(folder).getUsableSpace();
             if (free < needed) {
                 throw new BackupFailed(
-                        "There is not enough room for a backup in %s: %d MB are free, and it may take %d MB. Make room or name another folder."
+                        "There is not enough room for a backup in %s: %d MB are free, and it needs up to %d MB. Make room or name another folder."
                                 .formatted(
                                         folder,
                                         DataSize.ofBytes(free).toMegabytes(),

@@ -9,7 +9,6 @@ import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
-import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalTime;
@@ -18,7 +17,6 @@ import java.util.stream.Stream;
 import org.hito.audit.Checkpoints;
 import org.hito.creation.phase.CreationFixture;
 import org.hito.creation.phase.CreationFixture.Stage;
-import org.hito.identity.People;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.Sha256;
 import org.hito.platform.backup.BackupFolder;
@@ -31,6 +29,7 @@ import org.hito.testing.HitoTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.context.ApplicationContext;
 import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.util.FileSystemUtils;
 
@@ -52,13 +51,10 @@ class NightlyBackupsIT {
     Checkpoints checkpoints;
 
     @Autowired
-    People people;
-
-    @Autowired
     CommunityCalendar calendar;
 
     @Autowired
-    Clock clock;
+    ApplicationContext context;
 
     @Autowired
     ConfigurableEnvironment environment;
@@ -92,17 +88,7 @@ class NightlyBackupsIT {
         byte[] original = Files.readAllBytes(shared);
         Files.writeString(shared, "damaged");
 
-        Backups backups = new Backups(
-                folder.toString(),
-                "02:00",
-                false,
-                environment,
-                backupFolder,
-                database,
-                checkpoints,
-                people,
-                calendar,
-                clock);
+        Backups backups = BackupJob.with(context, "hito.backup.folder=" + folder);
         backups.next();
 
         assertThat(backupFolder.all()).hasSize(2);
@@ -134,17 +120,7 @@ class NightlyBackupsIT {
         Path binaries = Files.createDirectories(data.resolve("postgres")).resolve("binaries");
         FileSystemUtils.deleteRecursively(binaries);
         Files.writeString(binaries, "not a folder");
-        Backups backups = new Backups(
-                backupsAt.toString(),
-                "02:00",
-                false,
-                environment,
-                backupFolder,
-                database,
-                checkpoints,
-                people,
-                calendar,
-                clock);
+        Backups backups = BackupJob.with(context, "hito.backup.folder=" + backupsAt);
 
         try {
             backups.next();

@@ -15,15 +15,16 @@ class BackupSetupCheckTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "hito.community=x | no-backup no-checkpoint-copy",
+                "hito.community=x | backup-on-same-disk no-checkpoint-copy",
                 "spring.profiles.active=demo | ''",
                 "hito.backup.folder=/b | no-checkpoint-copy",
+                "hito.backup.folder=/data/b hito.data-dir=/data | backup-on-same-disk no-checkpoint-copy",
                 "hito.backup.external=true | no-checkpoint-copy",
-                "hito.checkpoints.copies=/mnt/copies | no-backup",
-                "hito.checkpoints.copies=https://audit.example/hito | no-backup",
-                "hito.checkpoints.copies=/data/copies hito.data-dir=/data | no-backup no-checkpoint-copy",
-                "hito.checkpoints.copies=ana@example.org | no-backup no-checkpoint-copy",
-                "hito.checkpoints.copies=ana@example.org spring.mail.host=localhost | no-backup",
+                "hito.checkpoints.copies=/mnt/copies | backup-on-same-disk",
+                "hito.checkpoints.copies=https://audit.example/hito | backup-on-same-disk",
+                "hito.checkpoints.copies=/data/copies hito.data-dir=/data | backup-on-same-disk no-checkpoint-copy",
+                "hito.checkpoints.copies=ana@example.org | backup-on-same-disk no-checkpoint-copy",
+                "hito.checkpoints.copies=ana@example.org spring.mail.host=localhost | backup-on-same-disk",
                 "hito.checkpoints.copies=ana@example.org,/mnt/copies hito.backup.folder=/b | ''"
             })
     void warnsAboutMissingBackupSettingsOutsideTheDemo(String settings, String expected) {

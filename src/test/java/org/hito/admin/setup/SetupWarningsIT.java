@@ -57,13 +57,12 @@ class SetupWarningsIT {
         assertThat(page("admin", "/"))
                 .contains(
                         "El ajuste hito.backup.foldr no existe y no tiene efecto. ¿Quiso decir hito.backup.folder?",
-                        "Los respaldos automáticos están desactivados",
                         "no tienen copia externa",
                         "href=\"/setup-warnings\"");
         assertThat(page("admin", "/setup-warnings?lang=en"))
                 .contains("Did you mean hito.backup.folder?", "Set hito.checkpoints.copies to")
                 .doesNotContain("secret-value");
-        assertThat(kinds()).containsExactly("unknown-setting", "no-backup", "no-checkpoint-copy");
+        assertThat(kinds()).containsExactly("unknown-setting", "no-checkpoint-copy");
     }
 
     /** MockMvc trusts no proxy, because it runs without Tomcat. */
@@ -79,7 +78,7 @@ class SetupWarningsIT {
                                 .header("X-Forwarded-Proto", "https")
                                 .with(as.person("admin"))))
                 .contains("untrusted-proxy", "127.0.0.1/32");
-        assertThat(kinds()).contains("no-backup").doesNotContain("untrusted-proxy");
+        assertThat(kinds()).contains("no-checkpoint-copy").doesNotContain("untrusted-proxy");
     }
 
     @Test
