@@ -2,6 +2,7 @@ package org.hito.notification;
 
 import java.time.Clock;
 import java.time.Instant;
+import java.util.Collection;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
@@ -43,6 +44,11 @@ class ContactMails implements ContactMail {
     @Override
     public boolean canSend() {
         return somewhere;
+    }
+
+    @Override
+    public Map<UUID, Instant> lastUnsent(Collection<UUID> contacts) {
+        return mails.lastUnsent(contacts);
     }
 
     @Override

@@ -29,6 +29,7 @@ class MailJob {
     private final MailDispatcher mailDispatcher;
     private final MailCleanup mailCleanup;
     private final NotificationSettings settings;
+    private final MailLinks links;
     private final boolean hasTransport;
     private final Clock clock;
     private Instant nextTimedWork = Instant.EPOCH;
@@ -40,6 +41,7 @@ class MailJob {
             MailDispatcher mailDispatcher,
             MailCleanup mailCleanup,
             NotificationSettings settings,
+            MailLinks links,
             ObjectProvider<MailTransport> transport,
             Clock clock) {
         this.outboxProcessor = outboxProcessor;
@@ -48,6 +50,7 @@ class MailJob {
         this.mailDispatcher = mailDispatcher;
         this.mailCleanup = mailCleanup;
         this.settings = settings;
+        this.links = links;
         this.hasTransport = transport.getIfAvailable() != null;
         this.clock = clock;
     }
@@ -75,6 +78,9 @@ class MailJob {
 
     /** Turns the events in the outbox into mails, and sends the mails that are due. */
     void run() {
+        if (links.isAddressMissing()) {
+            return;
+        }
         outboxProcessor.processAll();
         mailDispatcher.sendDue();
     }

@@ -27,20 +27,20 @@ class MailRenderer {
     private final MessageFormatter messageFormatter;
     private final MessageSource texts;
     private final ITemplateEngine templates;
-    private final NotificationSettings settings;
+    private final MailLinks links;
     private final CommunityProfile community;
 
     MailRenderer(
             MessageFormatter messageFormatter,
             MessageSource texts,
             ITemplateEngine templates,
-            NotificationSettings settings,
+            MailLinks links,
             CommunityProfile community) {
         this.community = community;
         this.messageFormatter = messageFormatter;
         this.texts = texts;
         this.templates = templates;
-        this.settings = settings;
+        this.links = links;
     }
 
     /**
@@ -115,7 +115,7 @@ class MailRenderer {
             Footer footer = new Footer(
                     text("notification.contact.foot"),
                     text("notification.contact.foot.link"),
-                    settings.publicUrl() + consent);
+                    links.of(consent));
             Page page = new Page(part.title, text("notification.greeting", name), List.of(part), false);
             return render(page, footer, language, null);
         });
@@ -128,7 +128,7 @@ class MailRenderer {
             Footer footer = new Footer(
                     text("notification.address.foot"),
                     text("notification.address.foot.link"),
-                    settings.publicUrl() + "/");
+                    links.of("/"));
             return render(new Page(part.title, community.name(), List.of(part), false), footer, language, null);
         });
     }
@@ -140,7 +140,7 @@ class MailRenderer {
             Footer footer = new Footer(
                     text("notification.account.foot", community.name()),
                     text("notification.account.foot.link"),
-                    settings.publicUrl() + "/public");
+                    links.of("/public"));
             Page page = new Page(part.title, text("notification.greeting", name), List.of(part), false);
             return render(page, footer, language, null);
         });
@@ -153,7 +153,7 @@ class MailRenderer {
             Footer footer = new Footer(
                     text("notification.test.mail.foot", administrator),
                     text("notification.address.foot.link"),
-                    settings.publicUrl() + "/");
+                    links.of("/"));
             return render(new Page(part.title, community.name(), List.of(part), false), footer, language, null);
         });
     }
@@ -166,7 +166,7 @@ class MailRenderer {
 
     private RenderedMail render(Page page, Locale language, @Nullable String calendar) {
         Footer footer = new Footer(
-                text("notification.foot"), text("notification.foot.link"), settings.publicUrl() + "/me/notifications");
+                text("notification.foot"), text("notification.foot.link"), links.of("/me/notifications"));
         return render(page, footer, language, calendar);
     }
 
@@ -261,10 +261,10 @@ class MailRenderer {
                 messageFormatter.format(notificationContent.words() + ".lead", notificationContent.facts()),
                 facts,
                 messageFormatter.format(notificationContent.words() + ".action", notificationContent.facts()),
-                settings.publicUrl() + notificationContent.path(),
+                links.of(notificationContent.path()),
                 agenda == null
                         ? null
-                        : new NotificationContent.Agenda(agenda.points(), settings.publicUrl() + agenda.pack()));
+                        : new NotificationContent.Agenda(agenda.points(), links.of(agenda.pack())));
     }
 
     private String text(String key, Object... args) {

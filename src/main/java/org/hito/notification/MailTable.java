@@ -174,6 +174,16 @@ class MailTable {
         return latest;
     }
 
+    Map<UUID, Instant> lastUnsent(Collection<UUID> contacts) {
+        Map<UUID, Instant> latest = new HashMap<>();
+        jdbc.sql("SELECT contact, max(at) FROM notification_mail WHERE contact = ANY (?) AND state <> 'SENT' GROUP BY 1")
+                .param(contacts.toArray(UUID[]::new))
+                .query(row -> {
+                    latest.put(row.getObject(1, UUID.class), row.getTimestamp(2).toInstant());
+                });
+        return latest;
+    }
+
     void deleteUnsent(UUID contact, Predicate<String> text) {
         List<Mail> unsent = jdbc.sql("SELECT * FROM notification_mail WHERE contact = ? AND state <> 'SENT'")
                 .param(contact)

@@ -6,7 +6,7 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /**
- * @param publicUrl the start of every link in a mail, with the path prefix and without a final slash
+ * @param publicUrl the start of every link in a mail, with the path prefix and without a final slash. Until it is set, mail waits, except in the demonstration
  * @param from the sender, as {@code address} or {@code Name <address>}; the default name is the community's
  * @param dailyAt when reminders and the daily mail go out on working days, in the community's time zone
  * @param closingDays how many working days before a vote ends its members are reminded

@@ -124,7 +124,7 @@ class SmtpMailTransport implements MailTransport {
      * A single calendar entry is an alternative body, so that mail clients offer to add it. Several entries are separate
      * parts.
      */
-    private static MimeMultipart content(Mail mail, List<Attachment> attachments) throws MessagingException {
+    private MimeMultipart content(Mail mail, List<Attachment> attachments) throws MessagingException {
         MimeMultipart alternatives =
                 new MimeMultipart("alternative", text(mail.plain(), "plain"), text(mail.html(), "html"));
         List<String> files = mail.calendar() == null ? List.of() : CalendarFile.split(mail.calendar());
@@ -163,9 +163,9 @@ class SmtpMailTransport implements MailTransport {
         return part;
     }
 
-    private static MimeBodyPart text(String text, String type) throws MessagingException {
+    private MimeBodyPart text(String text, String type) throws MessagingException {
         MimeBodyPart part = new MimeBodyPart();
-        part.setText(WordSymbols.toStandard(text), UTF_8, type);
+        part.setText(WordSymbols.toStandard(text.replace(MailLinks.PLACEHOLDER, settings.publicUrl())), UTF_8, type);
         return part;
     }
 }

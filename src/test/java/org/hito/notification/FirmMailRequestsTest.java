@@ -288,7 +288,7 @@ class FirmMailRequestsTest {
         assertThat(reminded(charge)).containsExactly("MAIL");
         assertThat(reminded(called)).containsExactly("CALL");
         assertThat(Answer.of(mvc, 200, get("/charges/" + charge).with(as.visitor(stage.director()))))
-                .contains("Recordatorios", "Se le escribió");
+                .contains("Recordatorios", "Se preparó un correo");
 
         clock.advance(Duration.ofDays(20));
         send(200, post("/api/initiatives/" + stage.initiative() + "/hold"), "{\"grounds\":\"Cambio de gobierno\"}");

@@ -98,6 +98,17 @@ class InvitedFirmsTest {
     }
 
     @Test
+    void anEventCountsAMailAsSentOnlyOnceItHasLeft() {
+        agreed();
+        var page = get(convened().replace("/api", "") + "?lang=es").accept(HTML).with(as.visitor(stage.director()));
+        assertThat(Answer.of(mvc, 200, page)).contains("Correos enviados: 0. Correos sin enviar: 1.");
+
+        mailJob.run();
+
+        assertThat(Answer.of(mvc, 200, page)).contains("Correos enviados: 1. Correos sin enviar: 0.");
+    }
+
+    @Test
     void callTaskShowsTheCurrentMailConsent() {
         convened();
         assertThat(task()).contains("Nadie de la empresa ha autorizado");

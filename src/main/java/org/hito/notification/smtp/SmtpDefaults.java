@@ -31,18 +31,15 @@ final class SmtpDefaults {
         all.putIfAbsent(prefix + "connectiontimeout", "10000");
         all.putIfAbsent(prefix + "timeout", "20000");
         all.putIfAbsent(prefix + "writetimeout", "20000");
-        if (login == Login.NONE) {
-            return all;
-        }
         if (login == Login.OAUTH2) {
             all.putIfAbsent(prefix + "auth.mechanisms", "XOAUTH2");
         }
         if (port == IMPLICIT_TLS_PORT) {
             all.putIfAbsent(prefix + "ssl.enable", "true");
         }
-        boolean loopback = LoopbackHosts.is(host);
-        if (loopback && protocol.equals("smtp") && !configuresTls(all, prefix)) {
-            // A local server's certificate is self-signed or made for its public name. Checking it protects nothing,
+        boolean tlsOptional = login == Login.NONE || LoopbackHosts.is(host);
+        if (tlsOptional && protocol.equals("smtp") && !configuresTls(all, prefix)) {
+            // The certificate of a relay or a local server is often self-signed. Checking it protects nothing,
             // because the same server may be used without TLS.
             all.put(prefix + "ssl.trust", "*");
             all.put(prefix + "ssl.checkserveridentity", "false");
@@ -50,7 +47,7 @@ final class SmtpDefaults {
         // Jakarta Mail ignores both STARTTLS properties on a connection that is already encrypted.
         all.putIfAbsent(prefix + "starttls.enable", "true");
         // "required" implies "enable", so it would override an explicit "enable=false".
-        if (!loopback && !"false".equalsIgnoreCase(all.getProperty(prefix + "starttls.enable"))) {
+        if (!tlsOptional && !"false".equalsIgnoreCase(all.getProperty(prefix + "starttls.enable"))) {
             all.putIfAbsent(prefix + "starttls.required", "true");
         }
         return all;

@@ -1,5 +1,7 @@
 package org.hito.organisation.contact;
 
+import java.time.Instant;
+import java.util.Collection;
 import java.util.Map;
 import java.util.UUID;
 import java.util.function.Predicate;
@@ -19,6 +21,9 @@ public interface ContactMail {
      * @param path the linked page, which needs no sign-in; the consent is withdrawn through a separate link
      */
     void write(Contact to, String messageKey, Map<String, String> facts, String path);
+
+    /** When the latest mail that is waiting or was refused was written, for each of these contacts that has one. */
+    Map<UUID, Instant> lastUnsent(Collection<UUID> contacts);
 
     /** Deletes those mails to a contact that have not been sent and whose plain text meets the condition. */
     void discardUnsent(UUID contact, Predicate<String> text);

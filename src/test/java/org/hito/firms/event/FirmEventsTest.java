@@ -6,7 +6,10 @@ import static org.springframework.test.web.servlet.request.MockMvcRequestBuilder
 
 import com.jayway.jsonpath.JsonPath;
 import java.util.List;
+import java.util.Locale;
 import java.util.UUID;
+import org.camunda.bpm.engine.RepositoryService;
+import org.camunda.bpm.model.bpmn.Bpmn;
 import org.hito.creation.phase.CreationFixture;
 import org.hito.creation.phase.CreationFixture.Stage;
 import org.hito.organisation.register.ActorKind;
@@ -19,6 +22,7 @@ import org.hito.testing.As;
 import org.hito.testing.AuditedCommandsCheck;
 import org.hito.testing.HitoTest;
 import org.hito.testing.SendsTwice;
+import org.hito.workflow.engine.Models;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -84,6 +88,44 @@ class FirmEventsTest extends AuditedCommandsCheck {
 
         assertThat(JsonPath.<List<String>>read(planned, "$.items[*].one.id")).containsExactly(shop);
         assertThat(JsonPath.<List<Integer>>read(planned, "$.items[*].turn")).containsExactly(1);
+    }
+
+    @Test
+    void withoutAMailServerThePagesSayThatNoMailWasSent() {
+        String task = fixture.open(stage).stream()
+                .filter(it -> it.definition().equals("plan-meetings"))
+                .findFirst()
+                .orElseThrow()
+                .id();
+
+        for (String page : List.of("/tasks/" + task, "/encounters/" + id())) {
+            assertThat(Answer.of(mvc, 200, get(page).with(as.visitor(stage.director()))))
+                    .contains("Correos enviados: 0. Correos sin enviar: 0. Tareas de llamada: 2.")
+                    .doesNotContain("se enviaron");
+        }
+    }
+
+    @Test
+    void theModelOfARunningEventNoLongerClaimsThatInvitationsWereSent(
+            @Autowired RepositoryService repository, @Autowired Models models) {
+        var released = Bpmn.createExecutableProcess("released-encounter")
+                .camundaHistoryTimeToLive(1)
+                .startEvent()
+                .userTask("Plan")
+                .documentation("Las invitaciones ya se enviaron. Revise y ajuste las reuniones sugeridas.")
+                .done();
+        var deployment = repository
+                .createDeployment()
+                .addModelInstance("released.bpmn", released)
+                .deployWithResult();
+        try {
+            String definition =
+                    deployment.getDeployedProcessDefinitions().getFirst().getId();
+            assertThat(models.documentation(definition, "Plan", Locale.of("es")))
+                    .isEqualTo("Revise y ajuste las reuniones sugeridas.");
+        } finally {
+            repository.deleteDeployment(deployment.getId());
+        }
     }
 
     @Test

@@ -46,9 +46,12 @@ class SmtpDefaultsTest {
     }
 
     @Test
-    void aRelayWithoutCredentialsGetsOnlyTimeouts() {
+    void aRelayWithoutCredentialsGetsTlsIfOfferedAndACertificateCheckIfConfigured() {
         assertThat(complete(Map.of(), REMOTE, 25, Login.NONE))
-                .containsOnlyKeys("mail.smtp.connectiontimeout", "mail.smtp.timeout", "mail.smtp.writetimeout");
+                .containsEntry(ENABLE, "true")
+                .containsEntry(TRUST, "*")
+                .doesNotContainKey(REQUIRED);
+        assertThat(complete(Map.of(ENABLE, "true"), REMOTE, 25, Login.NONE)).doesNotContainKeys(TRUST, REQUIRED);
     }
 
     @Test

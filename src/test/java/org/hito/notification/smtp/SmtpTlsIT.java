@@ -165,13 +165,20 @@ class SmtpTlsIT {
     }
 
     @Test
-    void aRelayWithoutAPasswordIsUsedWhateverItsCertificate() {
+    void aRelayWithoutAPasswordGetsTlsWhateverItsCertificate() {
         server.offeringStartTls(tls);
         Senders.to(server.port())
                 .withPropertyValues("spring.mail.username=", "spring.mail.password=")
                 .run(Senders::send);
 
-        assertThat(server.commands()).startsWith("plain EHLO", "plain MAIL", "plain RCPT", "plain DATA");
+        assertThat(server.commands()).startsWith("plain EHLO", "plain STARTTLS", "tls EHLO", "tls MAIL");
+    }
+
+    @Test
+    void aRelayWithoutAPasswordNeedsNoTls() {
+        Senders.to(server.port()).run(Senders::send);
+
+        assertThat(server.commands()).contains("plain DATA");
     }
 
     @Test

@@ -23,6 +23,7 @@ import org.hito.firms.event.GuestAnswer;
 import org.hito.firms.event.InviteFirms;
 import org.hito.firms.event.NoteGuest;
 import org.hito.firms.event.PlanMeetings;
+import org.hito.firms.question.EventInvitations;
 import org.hito.initiative.Initiatives;
 import org.hito.initiative.page.InitiativeFrames;
 import org.hito.platform.Ids;
@@ -50,6 +51,7 @@ class FirmEventPages {
     private final Initiatives initiatives;
     private final Commands commands;
     private final Lists lists;
+    private final EventInvitations invitations;
 
     FirmEventPages(
             FirmEvents firmEvents,
@@ -60,7 +62,8 @@ class FirmEventPages {
             InitiativeFrames frames,
             Initiatives initiatives,
             Commands commands,
-            Lists lists) {
+            Lists lists,
+            EventInvitations invitations) {
         this.firmEvents = firmEvents;
         this.changes = changes;
         this.deals = deals;
@@ -70,6 +73,7 @@ class FirmEventPages {
         this.initiatives = initiatives;
         this.commands = commands;
         this.lists = lists;
+        this.invitations = invitations;
     }
 
     @GetMapping("/initiatives/{id}/encounters")
@@ -136,6 +140,7 @@ class FirmEventPages {
         model.addAttribute("it", it);
         model.addAttribute("initiative", frames.of(it.initiative()));
         model.addAttribute("guests", guests);
+        model.addAttribute("invitations", invitations.summary(it.id()));
         model.addAttribute(
                 "coming",
                 guests.stream()

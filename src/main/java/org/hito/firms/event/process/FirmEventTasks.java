@@ -9,6 +9,7 @@ import org.hito.firms.event.FirmEvent;
 import org.hito.firms.event.FirmEventDeadlines;
 import org.hito.firms.event.FirmEventModel;
 import org.hito.firms.event.FirmEvents;
+import org.hito.firms.question.EventInvitations;
 import org.hito.workflow.task.TaskFacts;
 import org.hito.workflow.task.TaskScope;
 import org.hito.workflow.task.TaskScopes;
@@ -24,11 +25,13 @@ class FirmEventTasks implements TaskScopes, TaskSubjects, TaskAside {
 
     private final FirmEvents firmEvents;
     private final FirmEventDeadlines deadlines;
+    private final EventInvitations invitations;
     private final MessageSource messages;
 
-    FirmEventTasks(FirmEvents firmEvents, FirmEventDeadlines deadlines, MessageSource messages) {
+    FirmEventTasks(FirmEvents firmEvents, FirmEventDeadlines deadlines, EventInvitations invitations, MessageSource messages) {
         this.firmEvents = firmEvents;
         this.deadlines = deadlines;
+        this.invitations = invitations;
         this.messages = messages;
     }
 
@@ -65,7 +68,9 @@ class FirmEventTasks implements TaskScopes, TaskSubjects, TaskAside {
         return List.of(new Section(
                 text("EncounterKind." + it.kind()),
                 true,
-                List.of(new Line(it.name(), it.place(), "/encounters/" + it.id()))));
+                List.of(
+                        new Line(it.name(), it.place(), "/encounters/" + it.id()),
+                        new Line(invitations.summary(it.id()), null, null))));
     }
 
     private FirmEvent firmEvent(String businessKey) {

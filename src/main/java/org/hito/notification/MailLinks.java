@@ -1,0 +1,47 @@
+package org.hito.notification;
+
+import org.hito.identity.DemoProfile;
+import org.hito.platform.web.PublicUrl;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
+import org.springframework.core.env.Environment;
+import org.springframework.stereotype.Component;
+
+/**
+ * The start of the links in mails. While a real installation does not know its public address, mail waits, and its links
+ * start with a placeholder that is replaced when it is sent.
+ */
+@Component
+public class MailLinks {
+
+    /** Permanent, because waiting mails store it. */
+    static final String PLACEHOLDER = "https://public-url.invalid";
+
+    private static final Logger LOG = LoggerFactory.getLogger(MailLinks.class);
+
+    private final boolean addressMissing;
+    private final String base;
+
+    MailLinks(Environment environment, DemoProfile demo, NotificationSettings settings) {
+        // This binder resolves no placeholders, which tells Hito's default from an operator's "localhost".
+        String written = new Binder(ConfigurationPropertySources.get(environment))
+                .bind(PublicUrl.SETTING, String.class)
+                .orElse("");
+        boolean unset = settings.publicUrl().isBlank() || written.startsWith("http://localhost:${server.port:8080}");
+        this.addressMissing = unset && !demo.on() && environment.containsProperty("spring.mail.host");
+        this.base = addressMissing ? PLACEHOLDER : settings.publicUrl();
+        if (addressMissing) {
+            LOG.warn("Mail waits until {} is set to the address at which people reach Hito", PublicUrl.SETTING);
+        }
+    }
+
+    public boolean isAddressMissing() {
+        return addressMissing;
+    }
+
+    String of(String path) {
+        return base + path;
+    }
+}

@@ -1,0 +1,133 @@
+package org.hito.notification;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.get;
+
+import jakarta.mail.Multipart;
+import jakarta.mail.internet.MimeMessage;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.LocalTime;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import org.hito.identity.AccountMail;
+import org.hito.identity.Addressee;
+import org.hito.identity.DemoProfile;
+import org.hito.notification.smtp.ScriptedSmtp;
+import org.hito.notification.smtp.SmtpSender;
+import org.hito.platform.CommunityProfile;
+import org.hito.platform.web.PublicUrl;
+import org.hito.testing.Answer;
+import org.hito.testing.As;
+import org.hito.testing.AtDepth;
+import org.hito.testing.Depth;
+import org.hito.testing.HitoTest;
+import org.hito.testing.OwnContext;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Test;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.mock.env.MockEnvironment;
+import org.springframework.test.context.DynamicPropertyRegistry;
+import org.springframework.test.context.DynamicPropertySource;
+import org.springframework.test.web.servlet.MockMvc;
+import org.springframework.transaction.support.TransactionTemplate;
+
+/** An installation with a mail server but no public address sends no links to {@code localhost}. */
+@HitoTest(properties = "spring.mail.host=127.0.0.1")
+@OwnContext("has an SMTP server and no public address")
+@AtDepth(Depth.CI)
+class MailWithoutPublicUrlIT {
+
+    private static ScriptedSmtp server;
+
+    @Autowired
+    NotificationFixture fixture;
+
+    @Autowired
+    AccountMail accountMail;
+
+    @Autowired
+    MailJob mailJob;
+
+    @Autowired
+    MailTable mails;
+
+    @Autowired
+    SmtpSender sender;
+
+    @Autowired
+    CommunityProfile community;
+
+    @Autowired
+    DemoProfile demo;
+
+    @Autowired
+    TransactionTemplate transaction;
+
+    @Autowired
+    MockMvc mvc;
+
+    @Autowired
+    As as;
+
+    @DynamicPropertySource
+    static void start(DynamicPropertyRegistry registry) throws IOException {
+        server = new ScriptedSmtp(0);
+        registry.add("spring.mail.port", server::port);
+    }
+
+    @AfterAll
+    static void stop() throws Exception {
+        server.close();
+    }
+
+    @Test
+    void mailWaitsAndLeavesWithTheRightLinksOnceTheAddressIsSet() throws Exception {
+        UUID ana = fixture.council(1).director();
+        transaction.executeWithoutResult(
+                _ -> accountMail.write(ana, null, "notification.test.mail", Map.of(), "/welcome"));
+
+        mailJob.run();
+
+        assertThat(server.messages()).isEmpty();
+        Mail waiting = mails.page(ana, Mail.State.WAITING, null, 1).getFirst();
+
+        new SmtpMailTransport(sender, settings("https://hito.example"), community, "", "")
+                .send(waiting, new Addressee(ana, "Ana", "ana@test.example"), List.of());
+
+        byte[] raw = server.messages().getFirst().getBytes(StandardCharsets.UTF_8);
+        Multipart parts = (Multipart) new MimeMessage(null, new ByteArrayInputStream(raw)).getContent();
+        for (int part = 0; part < 2; part++) {
+            assertThat((String) parts.getBodyPart(part).getContent())
+                    .contains("https://hito.example/welcome")
+                    .doesNotContain("localhost", MailLinks.PLACEHOLDER);
+        }
+    }
+
+    @Test
+    void theAdministratorIsTold() {
+        for (String page : List.of("/", "/mail-queue")) {
+            assertThat(Answer.of(mvc, 200, get(page).with(as.visitor("admin")))).contains(PublicUrl.SETTING);
+        }
+    }
+
+    @Test
+    void anExplicitLocalhostIsRespected() {
+        MockEnvironment environment = new MockEnvironment()
+                .withProperty("spring.mail.host", "127.0.0.1")
+                .withProperty(PublicUrl.SETTING, PublicUrl.DEFAULT);
+
+        MailLinks links = new MailLinks(environment, demo, settings(PublicUrl.DEFAULT));
+
+        assertThat(links.isAddressMissing()).isFalse();
+        assertThat(links.of("/")).isEqualTo("http://localhost:8080/");
+    }
+
+    private static NotificationSettings settings(String url) {
+        return new NotificationSettings(
+                url, "hito@test.example", LocalTime.NOON, 1, Duration.ZERO, false, Duration.ZERO);
+    }
+}
