@@ -4,12 +4,15 @@ setlocal
 set "JAVA=java"
 if defined JAVA_HOME set "JAVA=%JAVA_HOME%\bin\java"
 "%JAVA%" -version >nul 2>&1
-if errorlevel 1 (
-  echo Hito needs Java 25 or newer. Install it, for example from https://adoptium.net, and start Hito again. 1>&2
-  goto failed
-)
-"%JAVA%" %HITO_JAVA% -jar "%~dp0hito.jar" %*
+if errorlevel 1 goto needsJava
+"%JAVA%" -XshowSettings:properties -version 2>&1 | findstr /r /c:"java.specification.version = 2[5-9]" /c:"java.specification.version = [3-9][0-9]" >nul
+if errorlevel 1 goto needsJava
+"%JAVA%" -XX:+ExitOnOutOfMemoryError %HITO_JAVA% -jar "%~dp0hito.jar" %*
 if not errorlevel 1 exit /b 0
+goto failed
+
+:needsJava
+echo Hito needs Java 25 or newer. Install it, for example from https://adoptium.net, and start Hito again. 1>&2
 
 :failed
 set "STATUS=%errorlevel%"

@@ -11,9 +11,20 @@ if [ "$(uname)" != Darwin ]; then
 fi
 # glibc gives threads separate malloc arenas; a limit of two reduces memory use
 export MALLOC_ARENA_MAX="${MALLOC_ARENA_MAX:-2}"
+# A server without memory answers nobody. It exits, so that systemd or the container's runtime starts it again
+options="-XX:+ExitOnOutOfMemoryError ${HITO_JAVA:-}"
+
+version=$("$java" -version 2>&1)
+case $version in
+  *'version "'2[5-9]* | *'version "'[3-9][0-9]*) ;;
+  *)
+    echo "Hito needs Java 25 or newer. Install it, for example from https://adoptium.net, and start Hito again." >&2
+    exit 1
+    ;;
+esac
 
 # the extracted files and the archive are rebuilt when the jar, the Java version or the JVM options change
-made_of=$(cksum < "$jar"; "$java" -version 2>&1; echo "${HITO_JAVA:-}")
+made_of=$(cksum < "$jar"; echo "$version"; echo "$options")
 if [ "$(cat "$ready/made-of" 2> /dev/null)" != "$made_of" ]; then
   rm -rf "$ready"
   if "$java" -Djarmode=tools -jar "$jar" extract --destination "$ready" > /dev/null; then
@@ -22,9 +33,9 @@ if [ "$(cat "$ready/made-of" 2> /dev/null)" != "$made_of" ]; then
 fi
 if [ ! -f "$ready/made-of" ]; then
   echo "Hito starts from its jar, which takes longer: $ready cannot be written" >&2
-  exec "$java" ${HITO_JAVA:-} -jar "$jar" "$@"
+  exec "$java" $options -jar "$jar" "$@"
 fi
 if [ -f "$ready/classes.jsa" ]; then
-  exec "$java" ${HITO_JAVA:-} -XX:SharedArchiveFile="$ready/classes.jsa" -Xlog:cds=off -Xlog:cds+dynamic=off -jar "$ready/hito.jar" "$@"
+  exec "$java" $options -XX:SharedArchiveFile="$ready/classes.jsa" -Xlog:cds=off -Xlog:cds+dynamic=off -jar "$ready/hito.jar" "$@"
 fi
-exec "$java" ${HITO_JAVA:-} -XX:ArchiveClassesAtExit="$ready/classes.jsa" -Xlog:cds=off -Xlog:cds+dynamic=off -jar "$ready/hito.jar" "$@"
+exec "$java" $options -XX:ArchiveClassesAtExit="$ready/classes.jsa" -Xlog:cds=off -Xlog:cds+dynamic=off -jar "$ready/hito.jar" "$@"

@@ -1,11 +1,11 @@
 import { request } from "./form-request.js";
 import { resumeSession } from "./session.js";
 
-/** Browsers send no more than 64 KiB for a page that is being left. */
+/** Browsers send no more than 64 KiB for a page that is being left. Firefox before 133 sends nothing. */
 const KEEPALIVE_LIMIT = 60000;
 
 export function survivesLeaving(body) {
-  return body.toString().length < KEEPALIVE_LIMIT;
+  return "keepalive" in Request.prototype && body.toString().length < KEEPALIVE_LIMIT;
 }
 
 /**

@@ -1,3 +1,6 @@
+// For stylesheets, in browsers that lack the media feature `scripting`.
+document.documentElement.classList.add("has-script");
+
 // On a phone, tabs can be wider than the page. Scrolls the current link into view.
 for (const tabs of document.querySelectorAll(".tabs")) {
   const open = tabs.querySelector("[aria-current]");

@@ -87,7 +87,9 @@ function show(form) {
 }
 
 async function save(form, button) {
-  const data = new FormData(form, button);
+  const data = new FormData(form);
+  // Chrome 111 ignores a button that is given to the constructor.
+  if (button?.name) data.append(button.name, button.value);
   // Enter presses a hidden button, which on a page only redraws the form.
   if (data.get("_action") === "refresh" && button.ariaHidden) data.set("_action", "complete");
   const body = form.enctype === "multipart/form-data" ? data : new URLSearchParams(data);

@@ -12,8 +12,17 @@ import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.AclEntry;
+import java.nio.file.attribute.AclEntryFlag;
+import java.nio.file.attribute.AclEntryPermission;
+import java.nio.file.attribute.AclEntryType;
+import java.nio.file.attribute.AclFileAttributeView;
 import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.nio.file.attribute.UserPrincipal;
+import java.nio.file.attribute.UserPrincipalLookupService;
+import java.nio.file.attribute.UserPrincipalNotFoundException;
+import java.util.stream.Stream;
 import org.hito.platform.startup.StartupRefused;
 import org.jspecify.annotations.Nullable;
 
@@ -35,7 +44,7 @@ final class DataFolder implements AutoCloseable {
         Path root = folder.toAbsolutePath().normalize();
         FileChannel channel = null;
         try {
-            Files.createDirectories(root, ownerOnly("rwx------"));
+            createPrivate(root);
             channel = FileChannel.open(root.resolve("hito.lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
             if (lock(channel) != null) {
                 return new DataFolder(root, channel);
@@ -67,6 +76,40 @@ final class DataFolder implements AutoCloseable {
         } catch (OverlappingFileLockException heldByThisJvm) {
             return null;
         }
+    }
+
+    /** Creates a folder that is closed to other users. One that exists keeps its permissions. */
+    static Path createPrivate(Path folder) throws IOException {
+        if (!Files.isDirectory(folder)) {
+            Files.createDirectories(folder, ownerOnly("rwx------"));
+            AclFileAttributeView acl = Files.getFileAttributeView(folder, AclFileAttributeView.class);
+            if (acl != null) {
+                restrict(acl, folder.getFileSystem().getUserPrincipalLookupService());
+            }
+        }
+        return folder;
+    }
+
+    /**
+     * On Windows, a folder that an elevated process creates belongs to the Administrators, and PostgreSQL drops that group. So
+     * the user needs an entry too, which all files inherit.
+     */
+    static void restrict(AclFileAttributeView acl, UserPrincipalLookupService users) throws IOException {
+        UserPrincipal user;
+        try {
+            user = users.lookupPrincipalByName(System.getProperty("user.name"));
+        } catch (UserPrincipalNotFoundException systemAccount) {
+            return;
+        }
+        acl.setAcl(Stream.of(user, acl.getOwner())
+                .distinct()
+                .map(it -> AclEntry.newBuilder()
+                        .setType(AclEntryType.ALLOW)
+                        .setPrincipal(it)
+                        .setPermissions(AclEntryPermission.values())
+                        .setFlags(AclEntryFlag.DIRECTORY_INHERIT, AclEntryFlag.FILE_INHERIT)
+                        .build())
+                .toList());
     }
 
     /** Owner-only permissions, if the file system supports them. */

@@ -68,7 +68,7 @@ final class EmbeddedDatabase implements AutoCloseable {
     private static EmbeddedDatabase start(DataFolder folder, Map<String, String> settings)
             throws IOException, SQLException {
         Path place = folder.resolve("postgres");
-        Files.createDirectories(place, DataFolder.ownerOnly("rwx------"));
+        DataFolder.createPrivate(place);
         new StagedData(folder.resolve("")).resume();
         EmbeddedDatabasePasswords embeddedDatabasePasswords = passwords(place);
         PostgresPrograms programs = programs(place);

@@ -33,7 +33,7 @@ final class PostgresBinaries {
             return home;
         }
         Path partial = empty(folder.resolve("unpacking"));
-        if (!unpackedByTar(archive, partial)) {
+        if (!unpackedByTar(System.getProperty("os.name"), archive, partial)) {
             unpack(archive, empty(partial));
         }
         return Files.move(partial, home);
@@ -48,7 +48,11 @@ final class PostgresBinaries {
      * Unpacks with the system's {@code tar}, which takes a third of the time. Returns false if it is missing or cannot read
      * the format.
      */
-    static boolean unpackedByTar(byte[] archive, Path into) {
+    static boolean unpackedByTar(String system, byte[] archive, Path into) {
+        // On Windows 10 and Server 2022, tar.exe hangs on an xz stream if xz.exe is on the path.
+        if (system.startsWith("Windows")) {
+            return false;
+        }
         try {
             Process tar = new ProcessBuilder("tar", "-xJf", "-", "-C", into.toString())
                     .redirectOutput(ProcessBuilder.Redirect.DISCARD)

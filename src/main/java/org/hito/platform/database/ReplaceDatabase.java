@@ -70,7 +70,7 @@ public final class ReplaceDatabase {
                     "The folder %s is not empty, a community lives in it: add --replace to put the backup in its place. What is there now is kept beside it."
                             .formatted(held.resolve("")));
         }
-        Files.createDirectories(place, DataFolder.ownerOnly("rwx------"));
+        DataFolder.createPrivate(place);
         RunningServer.during(
                 EmbeddedDatabase.programs(place),
                 parts.resolve("postgres"),

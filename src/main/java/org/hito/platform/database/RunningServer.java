@@ -1,7 +1,6 @@
 package org.hito.platform.database;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -48,7 +47,7 @@ record RunningServer(PostgresServer server, EmbeddedDatabasePasswords passwords,
             EmbeddedDatabasePasswords passwords,
             Work work)
             throws IOException, SQLException {
-        Files.createDirectories(folder, DataFolder.ownerOnly("rwx------"));
+        DataFolder.createPrivate(folder);
         RunningServer running = start(programs, folder, settings, passwords);
         try {
             work.on(running.owned());

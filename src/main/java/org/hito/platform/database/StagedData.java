@@ -29,7 +29,7 @@ final class StagedData {
     /** Creates the empty staging folder. */
     Path begin() throws IOException {
         FileSystemUtils.deleteRecursively(next);
-        return Files.createDirectory(next, DataFolder.ownerOnly("rwx------"));
+        return DataFolder.createPrivate(next);
     }
 
     /** @param former name of the folder that the old data are moved to */
@@ -64,10 +64,10 @@ final class StagedData {
     private void change(String place, Path former) throws IOException {
         Path old = root.resolve(place);
         if (Files.exists(old)) {
-            Files.createDirectories(former.resolve(place).getParent(), DataFolder.ownerOnly("rwx------"));
+            DataFolder.createPrivate(former.resolve(place).getParent());
             Files.move(old, former.resolve(place));
         }
-        Files.createDirectories(old.getParent(), DataFolder.ownerOnly("rwx------"));
+        DataFolder.createPrivate(old.getParent());
         Files.move(next.resolve(place), old);
     }
 

@@ -19,7 +19,7 @@ public final class TemporaryDatabase {
         Path root = data.toAbsolutePath().normalize();
         AtomicBoolean started = new AtomicBoolean();
         try {
-            Path place = Files.createDirectories(root.resolve("postgres"), DataFolder.ownerOnly("rwx------"));
+            Path place = DataFolder.createPrivate(root.resolve("postgres"));
             PostgresPrograms programs = EmbeddedDatabase.programs(place);
             try (DataFolder trial = DataFolder.acquire(root.resolve("trial"))) {
                 clear(trial, programs);

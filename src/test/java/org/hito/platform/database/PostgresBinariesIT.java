@@ -28,13 +28,20 @@ class PostgresBinariesIT {
         PostgresBinaries.unpack(archive, ours);
         assertThat(ours.resolve("bin/postgres")).isExecutable();
         Assumptions.assumeTrue(
-                PostgresBinaries.unpackedByTar(archive, systems), "no tar that reads xz on this machine");
+                PostgresBinaries.unpackedByTar("Linux", archive, systems), "no tar that reads xz on this machine");
         assertThat(content(systems)).isEqualTo(content(ours));
     }
 
     @Test
     void unpackingWithTarReturnsFalseForAnInvalidArchive() {
-        assertThat(PostgresBinaries.unpackedByTar(new byte[] {1, 2, 3}, folder)).isFalse();
+        assertThat(PostgresBinaries.unpackedByTar("Linux", new byte[] {1, 2, 3}, folder)).isFalse();
+    }
+
+    @Test
+    void tarIsNotTriedOnWindows(@TempDir Path empty) throws IOException {
+        assertThat(PostgresBinaries.unpackedByTar("Windows 10", PostgresBinaries.archive(), empty))
+                .isFalse();
+        assertThat(empty).isEmptyDirectory();
     }
 
     /** Returns each file's size and whether it is executable, by name. */

@@ -3,6 +3,7 @@ package org.hito.platform.web;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
@@ -11,6 +12,7 @@ import org.hito.testing.Answer;
 import org.hito.testing.HitoTest;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.core.io.Resource;
 import org.springframework.core.io.support.PathMatchingResourcePatternResolver;
 import org.springframework.test.web.servlet.MockMvc;
 import org.springframework.test.web.servlet.request.MockMvcRequestBuilders;
@@ -48,6 +50,35 @@ class OldestBrowsersTest {
                 .allSatisfy(it -> assertThat(served(it).contains("--lightningcss-dark:initial"))
                         .as("%s sets the switches of the brand's sheet", it)
                         .isTrue());
+    }
+
+    /** The media feature needs Safari 17 or Chrome 120. */
+    @Test
+    void everyRuleForPagesWithScriptAlsoAppliesThroughAClass() throws IOException {
+        String sheets = sources("css");
+        List<String> rules = Pattern.compile("(?s)@media \\(scripting: enabled\\) \\{\\n(.*?)\\n}")
+                .matcher(sheets)
+                .results()
+                .flatMap(it -> it.group(1).lines())
+                .map(it -> "\n" + it.strip())
+                .toList();
+
+        assertThat(rules).isNotEmpty().allMatch(sheets.replace(":where(.has-script) ", "")::contains);
+    }
+
+    /** The second argument needs Chrome 112. */
+    @Test
+    void noScriptGivesItsButtonToFormData() throws IOException {
+        assertThat(sources("js")).doesNotContainPattern("new FormData\\(\\w+,");
+    }
+
+    private static String sources(String kind) throws IOException {
+        StringBuilder all = new StringBuilder();
+        for (Resource file :
+                new PathMatchingResourcePatternResolver().getResources("file:src/main/frontend/" + kind + "/**/*." + kind)) {
+            all.append(file.getContentAsString(StandardCharsets.UTF_8));
+        }
+        return all.toString();
     }
 
     private String served(String path) {
