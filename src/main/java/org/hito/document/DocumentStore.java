@@ -9,23 +9,20 @@ import org.hito.audit.AuditLog;
 import org.hito.audit.AuditStream;
 import org.hito.platform.CurrentUser;
 import org.jspecify.annotations.Nullable;
-import org.springframework.core.io.InputStreamSource;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.core.support.SqlBinaryValue;
 import org.springframework.stereotype.Component;
 
-/** Checks and stores an uploaded file, and records its hash in the audit log. */
+/** Stores a checked file, and records its hash in the audit log. */
 @Component
 public class DocumentStore {
 
-    private final FileCheck check;
     private final CurrentUser currentUser;
     private final AuditLog auditLog;
     private final JdbcClient jdbc;
     private final Clock clock;
 
-    DocumentStore(FileCheck check, CurrentUser currentUser, AuditLog auditLog, JdbcClient jdbc, Clock clock) {
-        this.check = check;
+    DocumentStore(CurrentUser currentUser, AuditLog auditLog, JdbcClient jdbc, Clock clock) {
         this.currentUser = currentUser;
         this.auditLog = auditLog;
         this.jdbc = jdbc;
@@ -37,8 +34,7 @@ public class DocumentStore {
      *
      * @param form the form in which the file was attached, with its version
      */
-    public DocumentView add(UUID initiativeId, String fileName, InputStreamSource content, @Nullable String form) {
-        CheckedFile file = check.accept(fileName, content);
+    public DocumentView add(UUID initiativeId, CheckedFile file, @Nullable String form) {
         Instant now = clock.instant();
         DocumentView document = new DocumentView(
                 UUID.randomUUID(),

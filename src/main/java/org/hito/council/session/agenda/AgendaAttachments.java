@@ -12,11 +12,13 @@ import org.hito.council.session.Session;
 import org.hito.council.session.SessionAccess;
 import org.hito.council.session.SessionAuditWriter;
 import org.hito.council.session.SessionTable;
+import org.hito.document.CheckedFile;
+import org.hito.document.FileCheck;
 import org.hito.platform.NotFound;
 import org.hito.platform.Permission;
 import org.springframework.core.io.InputStreamSource;
 import org.springframework.stereotype.Component;
-import org.springframework.transaction.annotation.Transactional;
+import org.springframework.transaction.support.TransactionTemplate;
 
 /**
  * Attaches files to agenda items and controls access to them. The chair or secretary may add or remove files until the item
@@ -31,6 +33,8 @@ public class AgendaAttachments {
     private final AgendaVoteTransfers voteTransfers;
     private final RoundAccess rounds;
     private final SessionTable sessions;
+    private final FileCheck check;
+    private final TransactionTemplate transaction;
 
     AgendaAttachments(
             SessionAccess access,
@@ -38,13 +42,17 @@ public class AgendaAttachments {
             AgendaDocumentTable documentTable,
             AgendaVoteTransfers voteTransfers,
             RoundAccess rounds,
-            SessionTable sessions) {
+            SessionTable sessions,
+            FileCheck check,
+            TransactionTemplate transaction) {
         this.access = access;
         this.auditLog = auditLog;
         this.documentTable = documentTable;
         this.voteTransfers = voteTransfers;
         this.rounds = rounds;
         this.sessions = sessions;
+        this.check = check;
+        this.transaction = transaction;
     }
 
     /** The permission to add a file to the point, or to remove one. */
@@ -52,12 +60,18 @@ public class AgendaAttachments {
         return context.parent().organiser().and(context.parent().notEnded()).and(context.waiting());
     }
 
-    @Transactional
+    /** The file gets the same check as evidence. That can take long, so it comes before the locks. */
     public void add(UUID id, int number, String fileName, InputStreamSource content) {
+        permission(access.context(access.visible(id)).point(number)).require();
+        CheckedFile file = check.accept(fileName, content);
+        transaction.executeWithoutResult(status -> store(id, number, file));
+    }
+
+    private void store(UUID id, int number, CheckedFile file) {
         PointContext context = access.lockContext(id).point(number);
         permission(context).require();
         AgendaPoint point = context.point();
-        AgendaDocument document = documentTable.add(point.item(), fileName, content);
+        AgendaDocument document = documentTable.add(point.item(), file);
         voteTransfers.addDocument(
                 point.item(), new ItemDocument(document.name(), href(id, document), document.sha256()));
         auditLog.document(context.session(), point, document, CouncilAuditEvents.PAPER_ADDED);

@@ -8,12 +8,10 @@ import java.util.Optional;
 import java.util.UUID;
 import org.hito.council.session.AgendaDocument;
 import org.hito.document.CheckedFile;
-import org.hito.document.FileCheck;
 import org.hito.document.FileDownload;
 import org.hito.platform.CurrentUser;
 import org.hito.platform.Rows;
 import org.hito.platform.database.StoredBytes;
-import org.springframework.core.io.InputStreamSource;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.core.support.SqlBinaryValue;
 import org.springframework.stereotype.Component;
@@ -28,13 +26,11 @@ public class AgendaDocumentTable {
     private static final String COLUMNS = "SELECT id, item, name, media_type, size, sha256 FROM council_agenda_paper ";
 
     private final JdbcClient jdbc;
-    private final FileCheck check;
     private final CurrentUser currentUser;
     private final Clock clock;
 
-    AgendaDocumentTable(JdbcClient jdbc, FileCheck check, CurrentUser currentUser, Clock clock) {
+    AgendaDocumentTable(JdbcClient jdbc, CurrentUser currentUser, Clock clock) {
         this.jdbc = jdbc;
-        this.check = check;
         this.currentUser = currentUser;
         this.clock = clock;
     }
@@ -59,10 +55,8 @@ public class AgendaDocumentTable {
                 StoredBytes.of(jdbc, "council_agenda_paper", document.id()));
     }
 
-    /** Stores a file after the same file check as for evidence. */
     @Transactional(propagation = Propagation.MANDATORY)
-    public AgendaDocument add(UUID item, String fileName, InputStreamSource content) {
-        CheckedFile file = check.accept(fileName, content);
+    public AgendaDocument add(UUID item, CheckedFile file) {
         AgendaDocument document =
                 new AgendaDocument(UUID.randomUUID(), item, file.name(), file.mediaType(), file.size(), file.sha256());
         file.store(bytes -> insert(document, bytes));
