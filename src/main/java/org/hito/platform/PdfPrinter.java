@@ -11,14 +11,12 @@ import com.openhtmltopdf.util.XRLog;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.text.BreakIterator;
 import java.util.Calendar;
 import java.util.Date;
 import java.util.EnumSet;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Objects;
 import java.util.TimeZone;
 import java.util.function.IntConsumer;
@@ -30,9 +28,9 @@ import org.apache.pdfbox.cos.COSString;
 import org.apache.pdfbox.pdmodel.PDDocument;
 import org.apache.pdfbox.pdmodel.PDPage;
 import org.apache.pdfbox.pdmodel.common.PDRectangle;
+import org.hito.platform.lock.SharedRenderings;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
-import org.springframework.util.ConcurrentReferenceHashMap;
 import org.thymeleaf.ITemplateEngine;
 import org.thymeleaf.context.Context;
 
@@ -52,11 +50,8 @@ public class PdfPrinter {
 
     private final ITemplateEngine templates;
 
-    /**
-     * Rendered PDFs by the hash of their input: a proof contains many documents, which rarely change. The JVM evicts them
-     * when memory is low.
-     */
-    private final Map<String, byte[]> printed = new ConcurrentReferenceHashMap<>();
+    /** By the hash of their input. A proof contains many documents, which rarely change. */
+    private final SharedRenderings<String> printed = new SharedRenderings<>();
 
     public PdfPrinter(ITemplateEngine templates) {
         this.templates = templates;
@@ -71,16 +66,10 @@ public class PdfPrinter {
     public byte[] print(PdfSheet sheet, IntConsumer begun) {
         String page = templates.process(sheet.template(), new Context(sheet.language(), sheet.values()));
         String all = Sha256.hex(sheet.id() + " " + sheet.at() + " " + sheet.archival() + " " + page);
-        byte[] known = printed.get(all);
-        if (known != null) {
-            return known;
-        }
-        byte[] pdf = print(sheet, page, begun);
-        printed.put(all, pdf);
-        return pdf;
+        return printed.get(all, () -> print(sheet, page, begun));
     }
 
-    private static byte[] print(PdfSheet sheet, String page, IntConsumer begun) {
+    private static byte[] print(PdfSheet sheet, String page, IntConsumer begun) throws IOException {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         String xml = PdfCharacters.printable(page);
         try (PdfBoxRenderer renderer =
@@ -93,8 +82,6 @@ public class PdfPrinter {
                 ArchivalPdf.complete(printed, sheet.at());
             }
             printed.save(bytes);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
         }
         return bytes.toByteArray();
     }

@@ -20,6 +20,7 @@ import java.util.concurrent.Executors;
 import org.hito.identity.erasure.DataErased;
 import org.hito.identity.erasure.ErasureHistory;
 import org.hito.platform.Sha256;
+import org.hito.platform.lock.WaitLimit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -104,7 +105,7 @@ public class PreparedProofs {
         if (before == null || before.state != State.MAKING) {
             drop(key);
             shelf.put(key, PreparedProof.making(proof.name(), clock.instant(), 0));
-            writer.execute(() -> write(key, proof));
+            writer.execute(() -> WaitLimit.during(KEPT, () -> write(key, proof)));
         }
     }
 

@@ -6,6 +6,7 @@ import java.util.UUID;
 import java.util.function.IntConsumer;
 import org.hito.platform.ActingUser;
 import org.hito.platform.CurrentUser;
+import org.hito.platform.lock.Rendering;
 import org.springframework.stereotype.Component;
 
 /**
@@ -43,9 +44,16 @@ public class Proofs {
             return file + ".zip";
         }
 
-        /** @param percent receives the progress */
-        public void writeTo(OutputStream out, IntConsumer percent) throws IOException {
-            content.to(out, percent);
+        /**
+         * All its documents are rendered in one place.
+         *
+         * @param percent receives the progress
+         */
+        public void writeTo(OutputStream out, IntConsumer percent) {
+            Rendering.run(() -> {
+                content.to(out, percent);
+                return out;
+            });
         }
     }
 

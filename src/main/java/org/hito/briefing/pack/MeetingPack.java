@@ -5,7 +5,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Semaphore;
 import org.hito.briefing.brief.BriefTexts;
 import org.hito.council.body.Bodies;
 import org.hito.council.body.Body;
@@ -13,6 +12,7 @@ import org.hito.council.round.insession.AgendaVoteTransfers;
 import org.hito.council.session.AgendaPoint;
 import org.hito.council.session.AgendaStatus;
 import org.hito.council.session.Session;
+import org.hito.platform.lock.Rendering;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
@@ -23,7 +23,6 @@ import org.springframework.stereotype.Component;
 @Component
 public class MeetingPack {
 
-    private static final int CONCURRENT_PACKS = 2;
     private static final int FEW_DOCUMENTS = 2;
 
     /** Receives the finished file, which is deleted afterwards. */
@@ -43,7 +42,6 @@ public class MeetingPack {
 
     public record Cover(Session meeting, String body, List<Entry> entries, int firstPage) {}
 
-    private final Semaphore slots = new Semaphore(CONCURRENT_PACKS, true);
     private final Bodies bodies;
     private final AgendaVoteTransfers voteTransfers;
     private final AgendaItemChapters agendaItemChapters;
@@ -85,19 +83,17 @@ public class MeetingPack {
     /** The caller has checked that the user sees the session. */
     public void write(Session session, Receiver receiver) throws IOException {
         try (PackFiles files = new PackFiles()) {
-            Path pdf = files.newFile();
-            slots.acquireUninterruptibly();
+            Path pdf;
             try {
-                build(session, files, pdf);
+                pdf = Rendering.run(() -> build(session, files));
             } finally {
-                slots.release();
                 progress.end();
             }
             receiver.accept(pdf);
         }
     }
 
-    private void build(Session session, PackFiles files, Path target) throws IOException {
+    private Path build(Session session, PackFiles files) throws IOException {
         List<Entry> entries = new ArrayList<>();
         List<List<PdfPart>> chapters = new ArrayList<>();
         for (AgendaPoint point : session.agenda()) {
@@ -120,7 +116,9 @@ public class MeetingPack {
         if (cover.pages() > 1) {
             cover = cover(new Cover(session, body.nameAt(session.ended()), entries, cover.pages() + 1), files);
         }
-        binder.bind(cover, chapters, target);
+        Path pdf = files.newFile();
+        binder.bind(cover, chapters, pdf);
+        return pdf;
     }
 
     private Optional<String> noteInsteadOfPages(AgendaPoint point) {

@@ -1,6 +1,5 @@
 package org.hito.dashboard.export;
 
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -9,10 +8,10 @@ import java.time.temporal.Temporal;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
-import org.dhatim.fastexcel.Workbook;
 import org.hito.platform.AsOfTime;
 import org.hito.platform.BadInput;
 import org.hito.platform.web.ListExport;
+import org.hito.platform.web.Workbooks;
 import org.hito.platform.web.XlsxSheet;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;
@@ -34,9 +33,8 @@ final class ListWorkbook {
     }
 
     /** @param warning written below each list */
-    byte[] write(List<ListExport<?>> lists, @Nullable String warning) throws IOException {
-        ByteArrayOutputStream file = new ByteArrayOutputStream();
-        try (Workbook workbook = new Workbook(file, "Hito", "1.0")) {
+    byte[] write(List<ListExport<?>> lists, @Nullable String warning) {
+        return Workbooks.bytes(workbook -> {
             for (ListExport<?> list : lists) {
                 List<String> headings = list.headings().stream().map(this::text).toList();
                 XlsxSheet sheet =
@@ -44,8 +42,7 @@ final class ListWorkbook {
                 fill(sheet, list);
                 sheet.finish(warning);
             }
-        }
-        return file.toByteArray();
+        });
     }
 
     /** Null for current data. */

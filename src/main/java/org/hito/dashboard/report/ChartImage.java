@@ -11,11 +11,11 @@ import java.awt.geom.Path2D;
 import java.awt.image.BufferedImage;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.Arrays;
 import java.util.Base64;
 import javax.imageio.ImageIO;
 import org.hito.platform.Colour;
+import org.hito.platform.lock.Rendering;
 import org.hito.results.reading.IndicatorChart;
 
 /** Draws an indicator chart as a PNG, because the PDF renderer has no SVG. The template adds the labels, so no system font is needed. */
@@ -37,17 +37,17 @@ final class ChartImage {
     private ChartImage() {}
 
     static String dataUrl(IndicatorChart chart, Colour colour) {
+        return "data:image/png;base64," + Base64.getEncoder().encodeToString(Rendering.run(() -> png(chart, colour)));
+    }
+
+    private static byte[] png(IndicatorChart chart, Colour colour) throws IOException {
         BufferedImage image = new BufferedImage(WIDTH, HEIGHT, BufferedImage.TYPE_INT_RGB);
         Graphics2D graphics = image.createGraphics();
         draw(graphics, chart, new Color(colour.red(), colour.green(), colour.blue()));
         graphics.dispose();
         ByteArrayOutputStream png = new ByteArrayOutputStream();
-        try {
-            ImageIO.write(image, "png", png);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-        return "data:image/png;base64," + Base64.getEncoder().encodeToString(png.toByteArray());
+        ImageIO.write(image, "png", png);
+        return png.toByteArray();
     }
 
     private static void draw(Graphics2D graphics, IndicatorChart chart, Color brand) {

@@ -17,6 +17,7 @@ import org.hito.platform.CommunityCalendar;
 import org.hito.platform.CommunityProfile;
 import org.hito.platform.PdfPrinter;
 import org.hito.platform.PdfSheet;
+import org.hito.platform.lock.Rendering;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 
@@ -70,7 +71,12 @@ public class ReportPdf {
         this.progress = progress;
     }
 
+    /** The charts and the PDF take one place, so that the report queues once. */
     public byte[] print(Report report, List<GoalProgress> goals) {
+        return Rendering.run(() -> render(report, goals));
+    }
+
+    private byte[] render(Report report, List<GoalProgress> goals) {
         int count = report.chapters().size();
         List<ReportPdfPart> parts = new ArrayList<>();
         if (count != 1) {

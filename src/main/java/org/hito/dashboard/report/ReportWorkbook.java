@@ -1,7 +1,5 @@
 package org.hito.dashboard.report;
 
-import java.io.IOException;
-import java.io.OutputStream;
 import java.math.BigDecimal;
 import java.time.LocalDate;
 import java.util.ArrayList;
@@ -14,6 +12,7 @@ import org.hito.dashboard.goal.GoalProgress;
 import org.hito.dashboard.status.Health;
 import org.hito.initiative.Phase;
 import org.hito.platform.WordSymbols;
+import org.hito.platform.web.Workbooks;
 import org.hito.platform.web.XlsxText;
 import org.hito.results.reading.RatedIndicator;
 import org.springframework.stereotype.Component;
@@ -51,12 +50,12 @@ public class ReportWorkbook {
     }
 
     /** Spreadsheets refer to sheets by position, so add new ones at the end. */
-    public void write(Report report, List<GoalProgress> goals, OutputStream to) throws IOException {
+    public byte[] write(Report report, List<GoalProgress> goals) {
         ExecutiveSummary summary = report.summary();
         List<ReportChapter> chapters = report.chapters();
         int year = summary.year();
         String allYears = text.get("funding.year.all");
-        try (Workbook workbook = new Workbook(to, "Hito", "1.0")) {
+        return Workbooks.bytes(workbook -> {
             for (ReportSection section : EnumSet.range(ReportSection.INITIATIVES, ReportSection.FIRMS)) {
                 if (section == ReportSection.MONEY) {
                     moneySheet(workbook, section, chapters, allYears);
@@ -77,14 +76,12 @@ public class ReportWorkbook {
                     columns(ReportSection.MOVED),
                     rows(ReportSection.MOVED, chapters));
             workbook.setActiveTab(FIRST_YEAR_SHEET);
-        }
+        });
     }
 
     /** Only the sheets on regional goals. */
-    public void write(List<GoalProgress> goals, OutputStream to) throws IOException {
-        try (Workbook workbook = new Workbook(to, "Hito", "1.0")) {
-            goalSheets(workbook, goals);
-        }
+    public byte[] write(List<GoalProgress> goals) {
+        return Workbooks.bytes(workbook -> goalSheets(workbook, goals));
     }
 
     private void goalSheets(Workbook workbook, List<GoalProgress> goals) {

@@ -17,6 +17,7 @@ import org.hito.platform.BadInput;
 import org.hito.platform.Colour;
 import org.hito.platform.CommunityProfile;
 import org.hito.platform.Sha256;
+import org.hito.platform.lock.Rendering;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
 
@@ -61,7 +62,7 @@ public class Logos {
     @Transactional
     public String store(byte[] picture) {
         settingEditor.permission().require();
-        BufferedImage logo = smaller(read(picture));
+        BufferedImage logo = Rendering.run(() -> smaller(read(picture)));
         if (isTooBright(logo)) {
             throw new BadInput("problem.setting-logo-bright");
         }

@@ -15,9 +15,9 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
-import org.dhatim.fastexcel.Workbook;
 import org.hito.platform.PageOf;
 import org.hito.platform.web.Csv;
+import org.hito.platform.web.Workbooks;
 import org.hito.platform.web.XlsxSheet;
 import org.jspecify.annotations.Nullable;
 
@@ -58,13 +58,12 @@ public final class LiveTableFileWriter {
         text.flush();
     }
 
-    public void writeXlsx(OutputStream out) throws IOException {
-        // No try-with-resources: closing the workbook after a failure would make a valid file with missing rows.
-        Workbook workbook = new Workbook(out, "Hito", "1.0");
-        XlsxSheet sheet = new XlsxSheet(workbook.newWorksheet(name), zone, headings);
-        writeRows(sheet::add);
-        sheet.finish(null);
-        workbook.finish();
+    public void writeXlsx(Workbooks.Download download) throws IOException {
+        Workbooks.send(download, workbook -> {
+            XlsxSheet sheet = new XlsxSheet(workbook.newWorksheet(name), zone, headings);
+            writeRows(sheet::add);
+            sheet.finish(null);
+        });
     }
 
     private @Nullable Object csvValue(@Nullable Object value) {

@@ -1,13 +1,10 @@
 package org.hito.onboarding.workbook;
 
-import java.io.IOException;
-import java.io.OutputStream;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.dhatim.fastexcel.Workbook;
 import org.hito.creation.importing.ImportInitiativeCommand;
 import org.hito.finance.accounting.AccountingField;
 import org.hito.form.FieldType;
@@ -15,6 +12,7 @@ import org.hito.form.FormField;
 import org.hito.form.FormOption;
 import org.hito.onboarding.past.HistoricalSheetColumn;
 import org.hito.onboarding.past.PastSheet;
+import org.hito.platform.web.Workbooks;
 import org.hito.spreadsheet.mapping.Message;
 import org.hito.spreadsheet.table.NamedCurrency;
 import org.hito.workflow.task.command.FormCommands;
@@ -62,7 +60,7 @@ public class InitiativeImportTemplate {
         this.historicalExamples = historicalExamples;
     }
 
-    public void write(OutputStream to) throws IOException {
+    public byte[] write() {
         List<TemplateSheet> sheets = new ArrayList<>();
         SheetPart.of(forms.form(ImportInitiativeCommand.class, null).schema(), text("creation.arrival.sheet")).stream()
                 .filter(it -> !OMITTED_LISTS.contains(it.list()))
@@ -74,9 +72,7 @@ public class InitiativeImportTemplate {
                         .map(it -> new TemplateSheet.Column(Message.of(it).in(texts), options(it)))
                         .toList(),
                 List.of(historicalExamples.ledgerRow())));
-        try (Workbook workbook = new Workbook(to, "Hito", "1.0")) {
-            TemplateSheet.write(workbook, sheets, text("creation.arrival.sheet.words"));
-        }
+        return Workbooks.bytes(workbook -> TemplateSheet.write(workbook, sheets, text("creation.arrival.sheet.words")));
     }
 
     private TemplateSheet formSheet(SheetPart part) {

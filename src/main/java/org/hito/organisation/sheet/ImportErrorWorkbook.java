@@ -1,17 +1,15 @@
 package org.hito.organisation.sheet;
 
-import java.io.ByteArrayOutputStream;
-import java.io.IOException;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.dhatim.fastexcel.Workbook;
 import org.dhatim.fastexcel.Worksheet;
 import org.hito.form.FieldError;
 import org.hito.platform.StateConflict;
+import org.hito.platform.web.Workbooks;
 import org.hito.platform.web.XlsxText;
 import org.hito.spreadsheet.table.Sheet;
 import org.springframework.context.MessageSource;
@@ -38,15 +36,14 @@ public class ImportErrorWorkbook {
         this.imports = imports;
     }
 
-    public byte[] of(OrganisationImport read, Locale locale) throws IOException {
+    public byte[] of(OrganisationImport read, Locale locale) {
         if (read.file() == null) {
             throw StateConflict.harmless("problem.actor-import-file-gone");
         }
         Sheet sheet = importer.sheet(read.file());
         Map<Integer, ImportLine> wrong =
                 imports.linesToFix(read).stream().collect(Collectors.toMap(ImportLine::number, Function.identity()));
-        ByteArrayOutputStream content = new ByteArrayOutputStream();
-        try (Workbook workbook = new Workbook(content, "Hito", "1.0")) {
+        return Workbooks.bytes(workbook -> {
             Worksheet page = workbook.newWorksheet(text("actor.import.problems", locale));
             int errorColumn = Math.max(sheet.header().size(), 1);
             row(page, 0, sheet.header());
@@ -72,8 +69,7 @@ public class ImportErrorWorkbook {
                     page.inlineString(row, errorColumn, instructions(read, found.errors(), locale));
                 }
             }
-        }
-        return content.toByteArray();
+        });
     }
 
     /** Everything is text, so that nothing is a formula and no number loses a digit. */

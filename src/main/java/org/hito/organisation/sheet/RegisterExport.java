@@ -1,7 +1,6 @@
 package org.hito.organisation.sheet;
 
 import java.io.IOException;
-import java.io.OutputStream;
 import java.io.OutputStreamWriter;
 import java.io.Writer;
 import java.nio.charset.StandardCharsets;
@@ -9,7 +8,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
-import org.dhatim.fastexcel.Workbook;
 import org.dhatim.fastexcel.Worksheet;
 import org.hito.organisation.register.ActorKind;
 import org.hito.organisation.register.ChainLink;
@@ -20,6 +18,7 @@ import org.hito.organisation.register.Organisations;
 import org.hito.platform.PageLimit;
 import org.hito.platform.PageOf;
 import org.hito.platform.web.Csv;
+import org.hito.platform.web.Workbooks;
 import org.hito.platform.web.XlsxText;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;
@@ -49,20 +48,20 @@ public class RegisterExport {
     }
 
     /** Writes all organisations that match the filter and that the user may see. */
-    public void write(SheetFormat format, OrganisationFilter filter, Locale locale, OutputStream to)
+    public void write(SheetFormat format, OrganisationFilter filter, Locale locale, Workbooks.Download to)
             throws IOException {
         write(format, locale, to, filter);
     }
 
     /** Writes the template with the recognised columns. A workbook also lists the allowed values. */
-    public void template(SheetFormat format, Locale locale, OutputStream to) throws IOException {
+    public void template(SheetFormat format, Locale locale, Workbooks.Download to) throws IOException {
         write(format, locale, to, null);
     }
 
-    private void write(SheetFormat format, Locale locale, OutputStream to, @Nullable OrganisationFilter filter)
+    private void write(SheetFormat format, Locale locale, Workbooks.Download to, @Nullable OrganisationFilter filter)
             throws IOException {
         if (format == SheetFormat.CSV) {
-            Writer out = new OutputStreamWriter(to, StandardCharsets.UTF_8);
+            Writer out = new OutputStreamWriter(to.start(), StandardCharsets.UTF_8);
             out.write('\ufeff');
             out.write(Csv.downloadLine(headings(locale).toArray()));
             for (Organisation it : found(filter)) {
@@ -71,7 +70,7 @@ public class RegisterExport {
             out.flush();
             return;
         }
-        try (Workbook workbook = new Workbook(to, "Hito", "1.0")) {
+        Workbooks.send(to, workbook -> {
             Worksheet sheet = workbook.newWorksheet(text("actor.register.title", locale));
             int[] row = {0};
             line(sheet, row, headings(locale));
@@ -86,7 +85,7 @@ public class RegisterExport {
             if (filter == null) {
                 vocabulary(workbook.newWorksheet(text("actor.import.words", locale)), locale);
             }
-        }
+        });
     }
 
     private void vocabulary(Worksheet sheet, Locale locale) {

@@ -8,12 +8,10 @@ import java.awt.geom.Path2D;
 import java.awt.image.BufferedImage;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.util.Map;
 import javax.imageio.ImageIO;
 import javax.imageio.stream.ImageOutputStream;
 import javax.imageio.stream.MemoryCacheImageOutputStream;
-import org.springframework.util.ConcurrentReferenceHashMap;
+import org.hito.platform.lock.SharedRenderings;
 
 /** Writes a drawing as a PNG on white. The same drawing gives the same bytes, and no system font is needed. */
 public final class DrawingPng {
@@ -24,18 +22,12 @@ public final class DrawingPng {
     /** Bounds the memory for a very large drawing, which then gets fewer pixels per point. */
     private static final double MOST_PIXELS = 9_000_000;
 
-    /** The JVM evicts these when memory is low. */
-    private static final Map<Drawing, byte[]> WRITTEN = new ConcurrentReferenceHashMap<>();
+    private static final SharedRenderings<Drawing> WRITTEN = new SharedRenderings<>();
 
     private DrawingPng() {}
 
     public static byte[] of(Drawing drawing) {
-        byte[] png = WRITTEN.get(drawing);
-        if (png == null) {
-            png = encode(paint(drawing));
-            WRITTEN.put(drawing, png);
-        }
-        return png.clone();
+        return WRITTEN.get(drawing, () -> encode(paint(drawing)));
     }
 
     private static BufferedImage paint(Drawing drawing) {
@@ -74,12 +66,10 @@ public final class DrawingPng {
         }
     }
 
-    private static byte[] encode(BufferedImage image) {
+    private static byte[] encode(BufferedImage image) throws IOException {
         ByteArrayOutputStream png = new ByteArrayOutputStream();
         try (ImageOutputStream inMemory = new MemoryCacheImageOutputStream(png)) {
             ImageIO.write(image, "png", inMemory);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
         }
         return png.toByteArray();
     }

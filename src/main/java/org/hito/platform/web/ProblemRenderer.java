@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.context.MessageSource;
+import org.springframework.core.NestedExceptionUtils;
 import org.springframework.http.InvalidMediaTypeException;
 import org.springframework.http.MediaType;
 import org.springframework.stereotype.Component;
@@ -153,7 +154,7 @@ public class ProblemRenderer {
             // Camunda's clients show this member.
             body.put("message", body.get("detail"));
         }
-        if (failure instanceof Busy) {
+        if (failure != null && NestedExceptionUtils.getMostSpecificCause(failure) instanceof Busy) {
             LOG.warn(
                     "The request {} {} was rejected because the server is busy",
                     request.getMethod(),

@@ -1,8 +1,6 @@
 package org.hito.statement.export;
 
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.time.Clock;
 import java.util.List;
 import java.util.Locale;
@@ -19,6 +17,7 @@ import org.hito.platform.CommunityProfile;
 import org.hito.platform.NameNormaliser;
 import org.hito.platform.PdfPrinter;
 import org.hito.platform.PdfSheet;
+import org.hito.platform.web.Workbooks;
 import org.hito.platform.web.XlsxSheet;
 import org.hito.statement.export.StatementLayout.Content;
 import org.hito.statement.export.StatementTable.Column;
@@ -72,14 +71,10 @@ public class StatementFiles {
     }
 
     public Map<StatementFormat, byte[]> all(FunderStatement statement, StatementScope scope) {
-        try {
-            return Map.of(
-                    StatementFormat.PDF, pdf(statement, scope),
-                    StatementFormat.XLSX, xlsx(statement, scope),
-                    StatementFormat.JSON, json.writeValueAsBytes(statement));
-        } catch (IOException failure) {
-            throw new UncheckedIOException(failure);
-        }
+        return Map.of(
+                StatementFormat.PDF, pdf(statement, scope),
+                StatementFormat.XLSX, xlsx(statement, scope),
+                StatementFormat.JSON, json.writeValueAsBytes(statement));
     }
 
     public byte[] pdf(FunderStatement statement, StatementScope scope) {
@@ -94,10 +89,9 @@ public class StatementFiles {
                 new PdfSheet("statement/statement-paper", values, language, UUID.randomUUID(), clock.instant()));
     }
 
-    public byte[] xlsx(FunderStatement statement, StatementScope scope) throws IOException {
+    public byte[] xlsx(FunderStatement statement, StatementScope scope) {
         Content content = layout.of(statement, scope);
-        ByteArrayOutputStream file = new ByteArrayOutputStream();
-        try (Workbook workbook = new Workbook(file, "Hito", "1.0")) {
+        return Workbooks.bytes(workbook -> {
             String title = text.get("statement.title");
             XlsxSheet cover = new XlsxSheet(
                     workbook.newWorksheet(title), calendar.zone(), List.of(title, text.get("statement.detail")));
@@ -108,8 +102,7 @@ public class StatementFiles {
             for (StatementTable table : content.sheets()) {
                 write(table, workbook);
             }
-        }
-        return file.toByteArray();
+        });
     }
 
     private void write(StatementTable table, Workbook workbook) throws IOException {

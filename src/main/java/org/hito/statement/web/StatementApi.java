@@ -1,7 +1,6 @@
 package org.hito.statement.web;
 
 import io.swagger.v3.oas.annotations.Operation;
-import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import org.hito.audit.AccessAuditWriter;
 import org.hito.finance.statement.StatementScope;
@@ -55,7 +54,7 @@ class StatementApi {
     @GetMapping({"/actors/{id}/statement.xlsx", "/api/actors/{id}/statement.xlsx"})
     @ExpensiveExport
     @Operation(summary = "Download the statement of a funder as a workbook")
-    ResponseEntity<byte[]> xlsx(@PathVariable String id, @ParameterObject StatementScope scope) throws IOException {
+    ResponseEntity<byte[]> xlsx(@PathVariable String id, @ParameterObject StatementScope scope) {
         FunderStatement statement = statements.of(id, scope);
         return download(statement, scope, "xlsx")
                 .contentType(MediaType.parseMediaType(XlsxSheet.CONTENT_TYPE))

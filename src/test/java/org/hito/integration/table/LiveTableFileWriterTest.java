@@ -52,7 +52,7 @@ class LiveTableFileWriterTest {
 
     @Test
     void xlsxHasTypedCellsAndTheRowsOfAllBatches() throws IOException {
-        new LiveTableFileWriter(TABLE, BOGOTA, after -> rows(600, after == null ? "more" : null)).writeXlsx(out);
+        new LiveTableFileWriter(TABLE, BOGOTA, after -> rows(600, after == null ? "more" : null)).writeXlsx(() -> out);
 
         List<Row> rows = sheet(out.toByteArray());
         assertThat(rows).hasSize(1201);
@@ -68,7 +68,7 @@ class LiveTableFileWriterTest {
 
     @Test
     void aFailureMidwayLeavesNoValidWorkbookAndIsNotBlamedOnTheClient() {
-        assertThatThrownBy(() -> failingInSecondBatch().writeXlsx(out))
+        assertThatThrownBy(() -> failingInSecondBatch().writeXlsx(() -> out))
                 .hasMessageContaining("incomplete")
                 .matches(it -> !DisconnectedClientHelper.isClientDisconnectedException(it));
 

@@ -3,8 +3,6 @@ package org.hito.dashboard.report.web;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.media.Content;
 import io.swagger.v3.oas.annotations.responses.ApiResponse;
-import java.io.ByteArrayOutputStream;
-import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.LocalDate;
 import java.util.List;
@@ -72,8 +70,7 @@ class ReportDownload {
     ResponseEntity<byte[]> report(
             @RequestParam(defaultValue = "pdf") String format,
             @ParameterObject InitiativeFilterParams filterParams,
-            @ParameterObject ReportPeriodParams periodParams)
-            throws IOException {
+            @ParameterObject ReportPeriodParams periodParams) {
         if (!format.equals("pdf") && !format.equals("xlsx")) {
             throw new BadInput("problem.bad-choice", "format", "pdf, xlsx");
         }
@@ -84,7 +81,7 @@ class ReportDownload {
         boolean pdf = format.equals("pdf");
         Report content = reportLoader.of(filter, covered, decided);
         List<GoalProgress> goals = content.goals();
-        byte[] report = pdf ? reportPdf.print(content, goals) : workbook(content, goals);
+        byte[] report = pdf ? reportPdf.print(content, goals) : workbook.write(content, goals);
         progress.end();
         return file("hito-" + last + "." + format, pdf ? MediaType.APPLICATION_PDF : XLSX, report);
     }
@@ -102,10 +99,8 @@ class ReportDownload {
     @GetMapping({"/goals/progress.xlsx", "/api/goals/progress.xlsx"})
     @ExpensiveExport
     @Operation(summary = "Download the progress by regional goal as a workbook")
-    ResponseEntity<byte[]> goalsWorkbook() throws IOException {
-        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        workbook.write(goalReport.all(), bytes);
-        return file("hito-goals-" + calendar.today() + ".xlsx", XLSX, bytes.toByteArray());
+    ResponseEntity<byte[]> goalsWorkbook() {
+        return file("hito-goals-" + calendar.today() + ".xlsx", XLSX, workbook.write(goalReport.all()));
     }
 
     private static ResponseEntity<byte[]> file(String name, MediaType type, byte[] report) {
@@ -118,11 +113,5 @@ class ReportDownload {
                                 .build()
                                 .toString())
                 .body(report);
-    }
-
-    private byte[] workbook(Report report, List<GoalProgress> goals) throws IOException {
-        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        workbook.write(report, goals, bytes);
-        return bytes.toByteArray();
     }
 }

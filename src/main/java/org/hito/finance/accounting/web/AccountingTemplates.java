@@ -6,13 +6,14 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
-import org.dhatim.fastexcel.Workbook;
 import org.dhatim.fastexcel.Worksheet;
 import org.hito.finance.accounting.AccountingField;
 import org.hito.finance.accounting.AccountingImporter;
 import org.hito.platform.Ids;
 import org.hito.platform.past.TodayOnly;
 import org.hito.platform.web.Csv;
+import org.hito.platform.web.Workbooks;
+import org.hito.platform.web.XlsxSheet;
 import org.hito.spreadsheet.mapping.Message;
 import org.springframework.context.MessageSource;
 import org.springframework.stereotype.Controller;
@@ -60,15 +61,15 @@ class AccountingTemplates {
     @Operation(summary = "Download the workbook template for importing receipts and expenses")
     void xlsx(@PathVariable String id, HttpServletResponse response) throws IOException {
         List<String> headings = headings(id);
-        OutputStream out = begin("application/vnd.openxmlformats-officedocument.spreadsheetml.sheet", "xlsx", response);
-        try (Workbook workbook = new Workbook(out, "Hito", "1.0")) {
+        byte[] file = Workbooks.bytes(workbook -> {
             Worksheet sheet = workbook.newWorksheet(Message.of("ledger.title").in(texts));
             for (int column = 0; column < headings.size(); column++) {
                 sheet.value(0, column, headings.get(column));
                 sheet.style(0, column).bold().set();
                 sheet.width(column, COLUMN_WIDTH);
             }
-        }
+        });
+        begin(XlsxSheet.CONTENT_TYPE, "xlsx", response).write(file);
     }
 
     private List<String> headings(String initiative) {

@@ -10,6 +10,7 @@ import io.swagger.v3.oas.annotations.security.SecurityRequirement;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -107,9 +108,8 @@ class TableApi {
             HttpServletRequest request,
             HttpServletResponse response)
             throws IOException {
-        LiveTableFileWriter file = attach(name, initiativeId(initiative), "csv", request, response);
-        response.setContentType("text/csv;charset=UTF-8");
-        file.writeCsv(response.getOutputStream());
+        open(name, initiativeId(initiative), "csv", request)
+                .writeCsv(attach(name + ".csv", "text/csv;charset=UTF-8", response));
     }
 
     @GetMapping({"/api/tables/{name}.xlsx", "/tables/{name}.xlsx"})
@@ -126,23 +126,22 @@ class TableApi {
             HttpServletRequest request,
             HttpServletResponse response)
             throws IOException {
-        LiveTableFileWriter file = attach(name, initiativeId(initiative), "xlsx", request, response);
-        response.setContentType(XlsxSheet.CONTENT_TYPE);
-        file.writeXlsx(response.getOutputStream());
+        open(name, initiativeId(initiative), "xlsx", request)
+                .writeXlsx(() -> attach(name + ".xlsx", XlsxSheet.CONTENT_TYPE, response));
     }
 
-    private LiveTableFileWriter attach(
-            String name,
-            @Nullable UUID initiative,
-            String format,
-            HttpServletRequest request,
-            HttpServletResponse response) {
+    private LiveTableFileWriter open(String name, @Nullable UUID initiative, String format, HttpServletRequest request) {
         LiveTables.Declared table = tables.get(name);
         LiveTableFileWriter file = new LiveTableFileWriter(
                 catalogue.get(name), calendar.zone(), after -> reader.batch(table, initiative, after));
         log.exported(loggedPath(request, initiative), format);
-        response.setHeader(HttpHeaders.CONTENT_DISPOSITION, "attachment; filename=\"" + name + "." + format + "\"");
         return file;
+    }
+
+    private static OutputStream attach(String fileName, String type, HttpServletResponse response) throws IOException {
+        response.setHeader(HttpHeaders.CONTENT_DISPOSITION, "attachment; filename=\"" + fileName + "\"");
+        response.setContentType(type);
+        return response.getOutputStream();
     }
 
     private static @Nullable UUID initiativeId(@Nullable String parameter) {

@@ -62,8 +62,9 @@ class InitiativeImportUploadPages {
             summary = "Download the workbook template for an existing initiative")
     void template(HttpServletResponse response) throws IOException {
         forms.form(ImportInitiativeCommand.class, null);
+        byte[] file = template.write();
         response.setContentType(WORKBOOK);
         response.setHeader("Content-Disposition", "attachment; filename=\"hito.xlsx\"");
-        template.write(response.getOutputStream());
+        response.getOutputStream().write(file);
     }
 }

@@ -89,12 +89,12 @@ class SheetDownloads {
             throws IOException {
         OrganisationFilter filter = query.filter();
         organisations.logExport(extension(format), query.told());
-        export.write(format, filter, locale, startDownload(format, "actors", response));
+        export.write(format, filter, locale, () -> startDownload(format, "actors", response));
     }
 
     private void template(SheetFormat format, Locale locale, HttpServletResponse response) throws IOException {
         organisations.requireEditor();
-        export.template(format, locale, startDownload(format, "template", response));
+        export.template(format, locale, () -> startDownload(format, "template", response));
     }
 
     private static OutputStream startDownload(SheetFormat format, String name, HttpServletResponse response)

@@ -5,7 +5,6 @@ import static org.apache.poi.xssf.usermodel.XSSFRelation.NS_WORDPROCESSINGML;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.time.LocalDateTime;
 import java.util.Date;
 import java.util.Optional;
@@ -15,6 +14,7 @@ import java.util.zip.ZipOutputStream;
 import org.apache.poi.ooxml.POIXMLProperties;
 import org.apache.poi.xwpf.usermodel.XWPFDocument;
 import org.apache.xmlbeans.XmlCursor;
+import org.hito.platform.lock.SharedRenderings;
 import org.hito.platform.print.PrintDocument;
 
 /** Writes a document as a Word file. The same document always gives the same bytes, and no font is needed. */
@@ -27,9 +27,15 @@ public final class WordFile {
 
     private static final LocalDateTime ENTRY_TIME = LocalDateTime.of(2000, 1, 1, 0, 0);
 
+    private static final SharedRenderings<PrintDocument> WRITTEN = new SharedRenderings<>();
+
     private WordFile() {}
 
     public static byte[] of(PrintDocument document) {
+        return WRITTEN.get(document, () -> write(document));
+    }
+
+    static byte[] write(PrintDocument document) throws IOException {
         try (XWPFDocument file = new XWPFDocument()) {
             WordStyles.addTo(file, document);
             setProperties(file, document);
@@ -40,8 +46,6 @@ public final class WordFile {
             ByteArrayOutputStream bytes = new ByteArrayOutputStream();
             file.write(bytes);
             return withFixedTimes(bytes.toByteArray());
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
         }
     }
 

@@ -268,7 +268,7 @@ class WordFileTest {
     void theSameDocumentGivesTheSameBytes() throws IOException {
         byte[] first = WordFile.of(document(cover(), EVERY_KIND));
 
-        assertThat(WordFile.of(document(cover(), EVERY_KIND))).isEqualTo(first);
+        assertThat(WordFile.write(document(cover(), EVERY_KIND))).isEqualTo(first);
         try (ZipInputStream archive = new ZipInputStream(new ByteArrayInputStream(first))) {
             assertThat(archive.getNextEntry().getTimeLocal()).hasYear(2000);
         }

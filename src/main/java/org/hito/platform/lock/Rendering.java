@@ -1,0 +1,83 @@
+package org.hito.platform.lock;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import org.hito.platform.AsOfTime;
+import org.hito.platform.Busy;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
+
+/**
+ * Bounds how many PDFs, Word files, workbooks and pictures are rendered at once, because each can take a tenth of the heap.
+ * The bound is static, since the heap belongs to the JVM.
+ */
+public final class Rendering {
+
+    private static final int AT_A_TIME = 2;
+
+    /** Each one that waits holds a thread of the server, and its content in memory. */
+    static final int MAX_WAITING = 20;
+
+    private static final Semaphore PLACES = new Semaphore(AT_A_TIME, true);
+    private static final Semaphore QUEUE = new Semaphore(MAX_WAITING);
+
+    /** For transactions that find the places taken. They cannot wait, because they hold locks and a connection. */
+    private static final Semaphore RESERVE = new Semaphore(AT_A_TIME);
+
+    private static final ScopedValue<Boolean> ADMITTED = ScopedValue.newInstance();
+
+    /** Renders into memory or a file. Writing to a client would let a slow one keep the place. */
+    public interface Work<T> {
+        T render() throws IOException;
+    }
+
+    private Rendering() {}
+
+    /** Runs the work in one place, which the renderings inside it share. Throws {@link Busy} if it gets none. */
+    public static <T> T run(Work<T> work) {
+        try {
+            if (ADMITTED.isBound()) {
+                return work.render();
+            }
+            Semaphore taken = takePlace();
+            try {
+                return ScopedValue.where(ADMITTED, true).call(work::render);
+            } finally {
+                taken.release();
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** A view of the past may wait in its transaction: it holds no lock, and {@link HeavyReads} allows for its connection. */
+    static boolean mayWait() {
+        return !ADMITTED.isBound()
+                && (!TransactionSynchronizationManager.isActualTransactionActive() || AsOfTime.read() != null);
+    }
+
+    private static Semaphore takePlace() {
+        if (mayWait() ? awaitPlace() : PLACES.tryAcquire()) {
+            return PLACES;
+        }
+        if (!mayWait() && RESERVE.tryAcquire()) {
+            return RESERVE;
+        }
+        throw new Busy("problem.busy-rendering");
+    }
+
+    private static boolean awaitPlace() {
+        if (!QUEUE.tryAcquire()) {
+            return false;
+        }
+        try {
+            return PLACES.tryAcquire(WaitLimit.get().toNanos(), TimeUnit.NANOSECONDS);
+        } catch (InterruptedException stopping) {
+            Thread.currentThread().interrupt();
+            return false;
+        } finally {
+            QUEUE.release();
+        }
+    }
+}
