@@ -1,5 +1,6 @@
 package org.hito.admin.backup;
 
+import org.hito.platform.backup.BackupErasures;
 import com.zaxxer.hikari.HikariDataSource;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -49,7 +50,7 @@ final class RestoreBackup {
                 RestoredDataProblems restoredDataProblems =
                         new RestoredDataProblems(new LoadBackup(database).from(file));
                 file.unpackCheckpoints(folder);
-                file.unpackErasures(ConfiguredDatabase.data(environment));
+                BackupErasures.unpack(path, ConfiguredDatabase.data(environment));
                 result.set(verifyAndRecord(file.contents(), restoredDataProblems, database, folder));
             });
             Outcome outcome = Objects.requireNonNull(result.get());

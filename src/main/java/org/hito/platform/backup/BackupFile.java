@@ -156,7 +156,7 @@ public final class BackupFile implements AutoCloseable {
     }
 
     /** Fails at the end of a damaged entry. {@link ZipFile} itself does not compare checksums. */
-    private static InputStream checked(ZipFile zip, ZipEntry entry) throws IOException {
+    static InputStream checked(ZipFile zip, ZipEntry entry) throws IOException {
         return new CheckedInputStream(zip.getInputStream(entry), new CRC32()) {
             @Override
             public int read(byte[] buffer, int from, int length) throws IOException {
@@ -199,19 +199,6 @@ public final class BackupFile implements AutoCloseable {
                         var out = Files.newOutputStream(file)) {
                     in.transferTo(out);
                 }
-            }
-        }
-    }
-
-    /** Extracts the erasure list unless one exists, since an existing list is at least as complete. */
-    public void unpackErasures(Path data) throws IOException {
-        ZipEntry entry = zip.getEntry(ERASURES);
-        Path file = data.resolve(ERASURES);
-        if (entry != null && !Files.exists(file)) {
-            Files.createFile(file, OwnerOnlyPermissions.file());
-            try (InputStream in = checked(zip, entry);
-                    var out = Files.newOutputStream(file)) {
-                in.transferTo(out);
             }
         }
     }
