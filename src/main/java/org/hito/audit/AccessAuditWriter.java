@@ -42,8 +42,7 @@ public class AccessAuditWriter {
 
     @Transactional(propagation = Propagation.REQUIRES_NEW)
     public void logRead(String path) {
-        auditLog.record(
-                AuditEntry.of(AuditStream.SYSTEM, LogAuditEvents.READ).with("path", LoggedFilters.inUrl(path)));
+        auditLog.record(AuditEntry.of(AuditStream.SYSTEM, LogAuditEvents.READ).with("path", LoggedFilters.inUrl(path)));
     }
 
     @Transactional(propagation = Propagation.REQUIRES_NEW)

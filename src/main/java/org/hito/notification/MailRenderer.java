@@ -113,9 +113,7 @@ class MailRenderer {
         return withLocale(language, () -> {
             Part part = part(notificationContent);
             Footer footer = new Footer(
-                    text("notification.contact.foot"),
-                    text("notification.contact.foot.link"),
-                    links.of(consent));
+                    text("notification.contact.foot"), text("notification.contact.foot.link"), links.of(consent));
             Page page = new Page(part.title, text("notification.greeting", name), List.of(part), false);
             return render(page, footer, language, null);
         });
@@ -126,9 +124,7 @@ class MailRenderer {
         return withLocale(language, () -> {
             Part part = part(notificationContent);
             Footer footer = new Footer(
-                    text("notification.address.foot"),
-                    text("notification.address.foot.link"),
-                    links.of("/"));
+                    text("notification.address.foot"), text("notification.address.foot.link"), links.of("/"));
             return render(new Page(part.title, community.name(), List.of(part), false), footer, language, null);
         });
     }
@@ -165,8 +161,8 @@ class MailRenderer {
     private record Page(String subject, String greeting, List<Part> parts, boolean titled) {}
 
     private RenderedMail render(Page page, Locale language, @Nullable String calendar) {
-        Footer footer = new Footer(
-                text("notification.foot"), text("notification.foot.link"), links.of("/me/notifications"));
+        Footer footer =
+                new Footer(text("notification.foot"), text("notification.foot.link"), links.of("/me/notifications"));
         return render(page, footer, language, calendar);
     }
 
@@ -262,9 +258,7 @@ class MailRenderer {
                 facts,
                 messageFormatter.format(notificationContent.words() + ".action", notificationContent.facts()),
                 links.of(notificationContent.path()),
-                agenda == null
-                        ? null
-                        : new NotificationContent.Agenda(agenda.points(), links.of(agenda.pack())));
+                agenda == null ? null : new NotificationContent.Agenda(agenda.points(), links.of(agenda.pack())));
     }
 
     private String text(String key, Object... args) {

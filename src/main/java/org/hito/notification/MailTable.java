@@ -176,7 +176,8 @@ class MailTable {
 
     Map<UUID, Instant> lastUnsent(Collection<UUID> contacts) {
         Map<UUID, Instant> latest = new HashMap<>();
-        jdbc.sql("SELECT contact, max(at) FROM notification_mail WHERE contact = ANY (?) AND state <> 'SENT' GROUP BY 1")
+        jdbc.sql(
+                        "SELECT contact, max(at) FROM notification_mail WHERE contact = ANY (?) AND state <> 'SENT' GROUP BY 1")
                 .param(contacts.toArray(UUID[]::new))
                 .query(row -> {
                     latest.put(row.getObject(1, UUID.class), row.getTimestamp(2).toInstant());

@@ -256,7 +256,7 @@ class SameInitialValuesTest {
         List<FormLocation> locations =
                 new ArrayList<>(beans.createBean(FirmFormStates.class).prepare());
         locations.add(unvaluedExpense());
- locations.addAll(decisionsOnAnApplication());
+        locations.addAll(decisionsOnAnApplication());
         locations.addAll(beans.createBean(CouncilFormStates.class).prepare());
 
         // The earlier tokens and sessions have expired.
@@ -275,8 +275,14 @@ class SameInitialValuesTest {
         MoneyFixture money = new MoneyFixture(context);
         String id = money.application(1000);
         return List.of(
-                new FormLocation(money.stage.director(), "/contributions/" + id + "/award", "/api/forms/award-application?about=" + id),
-                new FormLocation(money.stage.director(), "/contributions/" + id + "/refusal", "/api/forms/refuse-application?about=" + id));
+                new FormLocation(
+                        money.stage.director(),
+                        "/contributions/" + id + "/award",
+                        "/api/forms/award-application?about=" + id),
+                new FormLocation(
+                        money.stage.director(),
+                        "/contributions/" + id + "/refusal",
+                        "/api/forms/refuse-application?about=" + id));
     }
 
     /** Only an earlier release could record such an expense. */

@@ -1,6 +1,5 @@
 package org.hito.admin.backup;
 
-import org.hito.platform.backup.BackupErasures;
 import com.zaxxer.hikari.HikariDataSource;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -8,6 +7,7 @@ import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
 import org.hito.audit.RestoredAuditLog;
 import org.hito.audit.RestoredAuditLog.Lost;
+import org.hito.platform.backup.BackupErasures;
 import org.hito.platform.backup.BackupFile;
 import org.hito.platform.backup.BackupManifest;
 import org.hito.platform.backup.DatabaseOwnerCredentials;

@@ -37,7 +37,10 @@ class StoryTexts {
     Stream<String> quote(String key, String written) {
         return written.isBlank()
                 ? Stream.empty()
-                : Stream.of(text(key, Excerpts.wholeWordsWithin(written.strip().replaceAll("\\s*\\R\\s*", " · ").replaceAll("\\s+", " "), QUOTED)));
+                : Stream.of(text(
+                        key,
+                        Excerpts.wholeWordsWithin(
+                                written.strip().replaceAll("\\s*\\R\\s*", " · ").replaceAll("\\s+", " "), QUOTED)));
     }
 
     String amount(BigDecimal amount, String currency) {

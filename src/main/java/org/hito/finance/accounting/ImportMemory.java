@@ -50,7 +50,12 @@ class ImportMemory {
                     report.batch(),
                     upload.mapping().sheet().layout(),
                     json.writeValueAsString(RememberedAnswers.of(upload.mapping(), file)),
-                    sources, compared.stream().map(EntryValues::day).min(Comparator.naturalOrder()).orElse(null), lastDay,
+                    sources,
+                    compared.stream()
+                            .map(EntryValues::day)
+                            .min(Comparator.naturalOrder())
+                            .orElse(null),
+                    lastDay,
                     agreed));
         }
     }

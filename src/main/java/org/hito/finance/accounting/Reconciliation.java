@@ -184,9 +184,12 @@ final class Reconciliation {
                 (row, entry) -> row.sameInvoice(entry)
                         && (covers(entry.values) || row.daysFrom(entry) <= LedgerEntry.NEAR_DAYS));
         // A refund or transfer of the row's own day and contribution is likelier than an equal payment of another day.
-        pairAcrossSources(returned, (row, it) -> RefundRows.namesNobody(row, it.entry())
-                && row.values().day().equals(it.entry().values().day())
-                && Objects.equals(row.values().contribution(), it.entry().values().contribution()));
+        pairAcrossSources(
+                returned,
+                (row, it) -> RefundRows.namesNobody(row, it.entry())
+                        && row.values().day().equals(it.entry().values().day())
+                        && Objects.equals(
+                                row.values().contribution(), it.entry().values().contribution()));
         pair(current, it -> it.values.day(), Facts::resembles);
         pair(
                 current,

@@ -92,9 +92,8 @@ class AwardApplication implements FormCommand<Contribution, Contribution> {
     public Contribution execute(Contribution application, FormInput input) {
         AwardApplicationForm form =
                 input.validate(AwardApplicationForm.class, answers -> answers.notInFuture("day", calendar));
-        LocalDate due = Optional.ofNullable(form.due())
-                .or(() -> stillDue(application))
-                .orElse(null);
+        LocalDate due =
+                Optional.ofNullable(form.due()).or(() -> stillDue(application)).orElse(null);
         warnings.checkAward(application.amount(), form.amount(), application.currency());
         warnings.checkDates(form.day(), due);
         closedYearGuard.announce(

@@ -94,7 +94,8 @@ public class FormContributions {
         BiConsumer<PledgeTerms, Contribution> change = (row, it) -> change(it, form, row, effect);
         BiConsumer<PledgeTerms, Contribution> ask = (_, it) -> warnings.askAboutDecided(it);
         BiPredicate<PledgeTerms, Contribution> fits = (row, it) -> row.applied() ? !it.decided() : !it.applied();
-        BiPredicate<PledgeTerms, Contribution> undoes = (row, it) -> it.decided() && row.resembles(it) && (row.applied() || it.applied());
+        BiPredicate<PledgeTerms, Contribution> undoes =
+                (row, it) -> it.decided() && row.resembles(it) && (row.applied() || it.applied());
         match(left, undoes.and((row, it) -> row.purpose().equals(it.purpose())), ask);
         match(left, editedSince(form, left.stored()), keep);
         match(left, PledgeTerms::hasSameTerms, (row, it) -> markReceived(it, form, row));
@@ -191,7 +192,8 @@ public class FormContributions {
                         || before.writtenOff().signum() > 0)) {
             throw before.noApplication();
         }
-        PledgeTerms terms = row.withAmount(row.amount().max(lowestAmount(before))).completedFrom(before);
+        PledgeTerms terms =
+                row.withAmount(row.amount().max(lowestAmount(before))).completedFrom(before);
         if (before.project() != null && terms.hasSameTerms(before)) {
             return;
         }
@@ -204,7 +206,8 @@ public class FormContributions {
         }
         table.change(before.id(), terms);
 
-        // A receipt that the form itself declared can only be corrected. So can a pledge that was only ever applied for.
+        // A receipt that the form itself declared can only be corrected. So can a pledge that was only ever applied
+        // for.
         boolean corrected =
                 applyReceivedStatus(before, contributions.get(before.id()), form, terms) && before.hasReceipts();
         Contribution after = contributions.get(before.id());

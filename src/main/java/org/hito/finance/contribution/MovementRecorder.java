@@ -1,6 +1,5 @@
 package org.hito.finance.contribution;
 
-import org.hito.finance.ledger.MoneyEntryWarnings;
 import java.math.BigDecimal;
 import java.time.Clock;
 import java.time.LocalDate;
@@ -11,6 +10,7 @@ import java.util.Objects;
 import java.util.UUID;
 import java.util.function.Consumer;
 import org.hito.finance.ledger.ExpenseActions;
+import org.hito.finance.ledger.MoneyEntryWarnings;
 import org.hito.finance.ledger.Movement;
 import org.hito.finance.ledger.PesoValues;
 import org.hito.finance.ledger.Spending;
@@ -50,7 +50,7 @@ class MovementRecorder {
     private final ExpenseActions actions;
     private final LateEntries lateEntries;
     private final PesoValues pesoValues;
- private final MoneyEntryWarnings entryWarnings;
+    private final MoneyEntryWarnings entryWarnings;
 
     MovementRecorder(
             Contributions contributions,
@@ -66,7 +66,8 @@ class MovementRecorder {
             Clock clock,
             ExpenseActions actions,
             LateEntries lateEntries,
-            PesoValues pesoValues, MoneyEntryWarnings entryWarnings) {
+            PesoValues pesoValues,
+            MoneyEntryWarnings entryWarnings) {
         this.contributions = contributions;
         this.table = table;
         this.spendings = spendings;
@@ -81,7 +82,7 @@ class MovementRecorder {
         this.actions = actions;
         this.lateEntries = lateEntries;
         this.pesoValues = pesoValues;
- this.entryWarnings = entryWarnings;
+        this.entryWarnings = entryWarnings;
     }
 
     /** Proposes today and this amount. */
@@ -142,7 +143,7 @@ class MovementRecorder {
         }
         auditLog.record(auditLog.moved(contribution, it).evidence(evidence));
         if (pesoValue != null) {
- entryWarnings.checkPesoValue(it.amount(), contribution.currency(), pesoValue);
+            entryWarnings.checkPesoValue(it.amount(), contribution.currency(), pesoValue);
             UUID project = Objects.requireNonNull(contribution.project());
             pesoValues.add(
                     contribution.initiative(),

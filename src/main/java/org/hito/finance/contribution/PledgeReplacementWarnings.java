@@ -95,7 +95,11 @@ class PledgeReplacementWarnings {
 
     /** The row of an awarded or refused application changes nothing, and its readers would take it for the present state. */
     void askAboutDecided(Contribution it) {
-        warnings.raise(it.applied() ? "APPLICATION_REFUSED" : "APPLICATION_AWARDED", it.contributor(), it.purpose(), amounts.of(it.amount(), it.currency()));
+        warnings.raise(
+                it.applied() ? "APPLICATION_REFUSED" : "APPLICATION_AWARDED",
+                it.contributor(),
+                it.purpose(),
+                amounts.of(it.amount(), it.currency()));
     }
 
     /** A pledge with receipts or an award stays when its row is removed. */

@@ -1,10 +1,9 @@
 package org.hito.finance.contribution;
 
-import java.time.LocalDate;
-import org.jspecify.annotations.Nullable;
 import static org.hito.finance.contribution.PhaseContributions.OF_PHASE_ONE;
 import static org.hito.finance.contribution.PhaseContributions.OF_PHASE_THREE;
 
+import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -20,6 +19,7 @@ import org.hito.finance.contribution.FormContributions.Unmatched;
 import org.hito.finance.contribution.PledgeMatcher.Match;
 import org.hito.platform.CommunityCalendar;
 import org.hito.workflow.task.answer.FormEntries;
+import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
 /**

@@ -167,7 +167,21 @@ public record PledgeTerms(
 
     /** Keeps what a row cannot say: the files and, for a project, the due date. */
     PledgeTerms completedFrom(Contribution stored) {
-        return new PledgeTerms(organisation, source, inKind, measure, amount, currency, told, stored.project() == null ? due : stored.due(), from, until, purpose, stored.evidence(), pledgedOn, decisionDue);
+        return new PledgeTerms(
+                organisation,
+                source,
+                inKind,
+                measure,
+                amount,
+                currency,
+                told,
+                stored.project() == null ? due : stored.due(),
+                from,
+                until,
+                purpose,
+                stored.evidence(),
+                pledgedOn,
+                decisionDue);
     }
 
     PledgeTerms withSource(ContributionSource other) {
@@ -186,7 +200,9 @@ public record PledgeTerms(
                 due,
                 from,
                 until,
-                purpose, evidence, pledgedOn,
+                purpose,
+                evidence,
+                pledgedOn,
                 decisionDue);
     }
 

@@ -1,12 +1,12 @@
 package org.hito.finance.contribution;
 
-import org.hito.command.Redirect;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
 import org.hito.command.CommandRoute;
+import org.hito.command.Redirect;
 import org.hito.finance.ledger.MoneyEntryWarnings;
 import org.hito.finance.period.ClosedYearGuard;
 import org.hito.form.FormOption;

@@ -29,7 +29,7 @@ public class AccountComparisons {
      * @param answers as JSON
      * @param sources the contributions and projects of the file's rows
      * @param firstDay that of its earliest row
- * @param lastDay null if the file proves nothing
+     * @param lastDay null if the file proves nothing
      * @param agreed whether no difference was left
      */
     public record ComparedFile(
@@ -37,7 +37,8 @@ public class AccountComparisons {
             @Nullable UUID batch,
             String layout,
             String answers,
-            Set<UUID> sources, @Nullable LocalDate firstDay,
+            Set<UUID> sources,
+            @Nullable LocalDate firstDay,
             @Nullable LocalDate lastDay,
             boolean agreed) {}
 
@@ -95,7 +96,8 @@ VALUES (:id, :initiative, (SELECT count(*) + 1 FROM finance_comparison WHERE ini
                 .param("layout", file.layout())
                 .param("answers", file.answers())
                 .param("sources", file.sources().toArray(UUID[]::new))
-                .param("firstDay", file.firstDay()).param("lastDay", file.lastDay())
+                .param("firstDay", file.firstDay())
+                .param("lastDay", file.lastDay())
                 .param("agreed", file.agreed())
                 .param("at", Timestamp.from(clock.instant()))
                 .update();
@@ -126,15 +128,23 @@ VALUES (:id, :initiative, (SELECT count(*) + 1 FROM finance_comparison WHERE ini
                 .map(Compared::lastDay)
                 .min(Comparator.naturalOrder())
                 .map(it -> sentence(
-                        all.size() < contributions.size() ? "ledger.compared.partly" : "ledger.compared", it, all, byEntry(initiatives, contributions, it)));
+                        all.size() < contributions.size() ? "ledger.compared.partly" : "ledger.compared",
+                        it,
+                        all,
+                        byEntry(initiatives, contributions, it)));
     }
 
     private List<Compared> compared(List<UUID> initiatives, List<UUID> sources) {
-        return select(BY_SOURCE, initiatives, sources).query(Rows.of(Compared.class)).list();
+        return select(BY_SOURCE, initiatives, sources)
+                .query(Rows.of(Compared.class))
+                .list();
     }
 
     private List<Optional<Boolean>> byEntry(List<UUID> initiatives, List<UUID> sources, LocalDate day) {
-        return select(BY_ENTRY, initiatives, sources).param("day", day).query((row, _) -> Optional.ofNullable(row.getObject(1, Boolean.class))).list();
+        return select(BY_ENTRY, initiatives, sources)
+                .param("day", day)
+                .query((row, _) -> Optional.ofNullable(row.getObject(1, Boolean.class)))
+                .list();
     }
 
     private JdbcClient.StatementSpec select(String sql, List<UUID> initiatives, List<UUID> sources) {
@@ -148,7 +158,9 @@ VALUES (:id, :initiative, (SELECT count(*) + 1 FROM finance_comparison WHERE ini
         return Stream.of(
                         key,
                         entries.contains(Optional.<Boolean>empty()) ? "ledger.compared.gaps" : "",
- all.stream().allMatch(Compared::agreed) && !entries.contains(Optional.of(false)) ? "" : "ledger.compared.differences",
+                        all.stream().allMatch(Compared::agreed) && !entries.contains(Optional.of(false))
+                                ? ""
+                                : "ledger.compared.differences",
                         all.stream().anyMatch(Compared::changed)
                                 ? "ledger.compared.changed"
                                 : "ledger.compared.unchanged")

@@ -82,7 +82,8 @@ public class MoneyEntryWarnings {
     /** A dollar or a euro is worth thousands of pesos, so a smaller number was mistyped or swapped with the amount. */
     public void checkPesoValue(BigDecimal amount, String currency, BigDecimal pesos) {
         if (pesos.compareTo(amount) <= 0) {
-            plausibilityWarnings.raise("PESO_VALUE_TOO_LOW", amounts.of(amount, currency), amounts.of(pesos, Spendings.CURRENCY));
+            plausibilityWarnings.raise(
+                    "PESO_VALUE_TOO_LOW", amounts.of(amount, currency), amounts.of(pesos, Spendings.CURRENCY));
         }
     }
 

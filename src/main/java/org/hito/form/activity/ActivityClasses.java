@@ -98,9 +98,7 @@ public final class ActivityClasses {
     }
 
     public static Optional<ActivityClass> of(String code) {
-        return accepted()
-                .filter(it -> it.code().equals(code))
-                .findFirst();
+        return accepted().filter(it -> it.code().equals(code)).findFirst();
     }
 
     /** Resolves input to one class: by its name, by its code and name, or by words that match no other class. */

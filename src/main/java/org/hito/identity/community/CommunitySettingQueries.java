@@ -130,7 +130,8 @@ public class CommunitySettingQueries {
                 storedSetting == null ? null : storedSetting.at(),
                 setting.needsReasons(),
                 setting.note()
-                        .map(it -> texts.getMessage(it, setting.noteArguments().toArray(), LocaleContextHolder.getLocale()))
+                        .map(it -> texts.getMessage(
+                                it, setting.noteArguments().toArray(), LocaleContextHolder.getLocale()))
                         .orElse(null));
     }
 

@@ -26,7 +26,9 @@ public class AlteredAddresses {
                 .stream()
                 .anyMatch(it -> it.ids().containsValue(person.toString()));
         if (altered) {
-            LOG.warn("No link is mailed to the address that differs from the audit log. Correct it at /people/{}", person);
+            LOG.warn(
+                    "No link is mailed to the address that differs from the audit log. Correct it at /people/{}",
+                    person);
         }
         return altered;
     }

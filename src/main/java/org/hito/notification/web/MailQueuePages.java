@@ -36,7 +36,11 @@ class MailQueuePages {
     private final MailLinks links;
 
     MailQueuePages(
-            MailQueueMonitor queue, SendTestMail testMail, MessageFormatter messageFormatter, Commands commands, MailLinks links) {
+            MailQueueMonitor queue,
+            SendTestMail testMail,
+            MessageFormatter messageFormatter,
+            Commands commands,
+            MailLinks links) {
         this.queue = queue;
         this.testMail = testMail;
         this.messageFormatter = messageFormatter;

@@ -31,7 +31,7 @@ record CellAnswer(
     /** How an answer differs from its cell. These are the codes of the warnings. */
     enum Note {
         ROUNDED,
-        
+
         PERIOD_START,
         PERIOD_END,
         FIRST_CHAIN_LINK,

@@ -124,7 +124,8 @@ public final class Region {
         Stream<String> longer = Municipalities.key(place).length() < SHORTEST_RESEMBLING
                 ? Stream.empty()
                 : Municipalities.startingWith(place);
-        return !contains(place) && Stream.concat(longer, department(place).stream()).anyMatch(codes.obtain()::contains);
+        return !contains(place)
+                && Stream.concat(longer, department(place).stream()).anyMatch(codes.obtain()::contains);
     }
 
     /** The lines that name no place, or a town far from the others that has the name of a department. */

@@ -36,7 +36,9 @@ public record FactsChange(UUID organisation, List<OrganisationFacts> before, Lis
                         : Optional.ofNullable(newLink).stream().toList(),
                 Boolean.TRUE.equals(anchor),
                 directory.value("constituted", it.constituted(), OrganisationFacts::constituted),
-                place(it.municipality(), name -> directory.value("municipality", name, OrganisationFacts::municipality)));
+                place(
+                        it.municipality(),
+                        name -> directory.value("municipality", name, OrganisationFacts::municipality)));
     }
 
     private record Directory(FactsChange change, Predicate<String> supplied, boolean shared) {
@@ -63,7 +65,8 @@ public record FactsChange(UUID organisation, List<OrganisationFacts> before, Lis
     }
 
     /** Earlier releases stored a municipality's code as it was typed, and the rows give its name. */
-    private static @Nullable String place(@Nullable String stored, Function<@Nullable String, @Nullable String> change) {
+    private static @Nullable String place(
+            @Nullable String stored, Function<@Nullable String, @Nullable String> change) {
         String name = stored == null ? null : Municipalities.name(stored);
         String changed = change.apply(name);
         return Objects.equals(changed, name) ? stored : changed;

@@ -115,7 +115,8 @@ public final class Municipalities {
                                 LEADING_CODE.matcher(text).replaceFirst(""),
                                 official(code),
                                 official(code) + " (" + official(department(code)) + ")")
-                        .filter(it -> codes(it).equals(Set.of(code)) && departmentNamed(it).isEmpty()))
+                        .filter(it -> codes(it).equals(Set.of(code))
+                                && departmentNamed(it).isEmpty()))
                 .findFirst()
                 .orElse(text);
     }

@@ -100,7 +100,9 @@ final class ActivityCells {
         return listed.computeIfAbsent(
                 entry,
                 it -> !ActivityCodes.isThirdRevision(it)
-                        && ActivityCodes.classOf(it).flatMap(ActivityClasses::of).isPresent());
+                        && ActivityCodes.classOf(it)
+                                .flatMap(ActivityClasses::of)
+                                .isPresent());
     }
 
     /** A cell without a digit, such as "No reporta", has no entry. */

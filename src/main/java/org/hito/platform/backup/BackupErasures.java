@@ -45,7 +45,11 @@ public final class BackupErasures {
     private static List<String> read(Path backup) throws IOException {
         try (ZipFile zip = new ZipFile(backup.toFile())) {
             ZipEntry entry = zip.getEntry(BackupFile.ERASURES);
-            return entry == null ? List.of() : new String(BackupFile.checked(zip, entry).readAllBytes(), StandardCharsets.UTF_8).lines().toList();
+            return entry == null
+                    ? List.of()
+                    : new String(BackupFile.checked(zip, entry).readAllBytes(), StandardCharsets.UTF_8)
+                            .lines()
+                            .toList();
         }
     }
 }

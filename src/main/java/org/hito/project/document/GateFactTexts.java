@@ -1,10 +1,10 @@
 package org.hito.project.document;
 
-import java.util.Optional;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hito.platform.web.Amounts;
@@ -42,7 +42,7 @@ public class GateFactTexts {
         lines.add(money("budget", facts.budget()));
         lines.add(fact("pledged", pledged(facts)));
         pesosAlone(facts).ifPresent(lines::add);
-lines.add(money("received", facts.received()));
+        lines.add(money("received", facts.received()));
         lines.add(money("released", facts.releasedBefore()));
         lines.add(money("spent", facts.spent()));
         if (facts.unfunded().signum() > 0) {

@@ -86,8 +86,8 @@ public class GateFindings {
     /** The briefing for a council or for advisers, who read the warnings but only the totals of their sheet. */
     String forSubmission(Project project) {
         GateBasis basis = bases.of(project);
- List<String> lines = assessment(project, basis);
- factTexts.pesosAlone(basis.facts()).ifPresent(it -> lines.add(it.label() + ": " + it.value()));
+        List<String> lines = assessment(project, basis);
+        factTexts.pesosAlone(basis.facts()).ifPresent(it -> lines.add(it.label() + ": " + it.value()));
         lines.addAll(remarks(project));
         return String.join("\n", lines);
     }

@@ -1,6 +1,5 @@
 package org.hito.project.money;
 
-import org.hito.finance.ledger.MoneyEntryWarnings;
 import java.math.BigDecimal;
 import java.util.Objects;
 import java.util.UUID;
@@ -11,6 +10,7 @@ import org.hito.command.Target;
 import org.hito.finance.ledger.EntryTitles;
 import org.hito.finance.ledger.LedgerEntries;
 import org.hito.finance.ledger.LedgerEntry;
+import org.hito.finance.ledger.MoneyEntryWarnings;
 import org.hito.finance.ledger.PesoValues;
 import org.hito.initiative.TeamAccess;
 import org.hito.platform.Permission;
@@ -37,7 +37,7 @@ public class ValueExpense implements FormCommand<LedgerEntry, PesoValues.Foreign
     private final Projects projects;
     private final TeamAccess team;
     private final UnvaluedExpenses unvalued;
- private final MoneyEntryWarnings warnings;
+    private final MoneyEntryWarnings warnings;
 
     ValueExpense(
             LedgerEntries entries,
@@ -45,14 +45,15 @@ public class ValueExpense implements FormCommand<LedgerEntry, PesoValues.Foreign
             PesoValues values,
             Projects projects,
             TeamAccess team,
-            UnvaluedExpenses unvalued, MoneyEntryWarnings warnings) {
+            UnvaluedExpenses unvalued,
+            MoneyEntryWarnings warnings) {
         this.entries = entries;
         this.titles = titles;
         this.values = values;
         this.projects = projects;
         this.team = team;
         this.unvalued = unvalued;
- this.warnings = warnings;
+        this.warnings = warnings;
     }
 
     @Override
@@ -85,7 +86,7 @@ public class ValueExpense implements FormCommand<LedgerEntry, PesoValues.Foreign
     public PesoValues.ForeignExpense execute(LedgerEntry it, FormInput input) {
         BigDecimal pesos = input.validate(ValueExpenseForm.class).pesoValue();
         warnings.checkPesoValue(it.amount(), it.currency(), pesos);
-UUID id = Objects.requireNonNull(it.project());
+        UUID id = Objects.requireNonNull(it.project());
         Project project = projects.locked(id);
         values.add(
                 it.initiative(),

@@ -1,6 +1,5 @@
 package org.hito.statement.export;
 
-import java.util.stream.Collectors;
 import static org.hito.statement.export.StatementText.link;
 
 import java.math.BigDecimal;
@@ -12,6 +11,7 @@ import java.util.Objects;
 import java.util.UUID;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hito.finance.statement.LineKind;
 import org.hito.finance.statement.StatementAccount;
@@ -168,7 +168,8 @@ final class StatementSections {
 
     /** A contribution that the statement no longer lists has no number, so its purpose names it, and its initiative if that was a trial. */
     private TableBuilder<?> differences() {
-        Map<UUID, String> trials = statement.trials().stream().collect(Collectors.toMap(Trial::id, it -> text.get("statement.trial", it.name())));
+        Map<UUID, String> trials = statement.trials().stream()
+                .collect(Collectors.toMap(Trial::id, it -> text.get("statement.trial", it.name())));
         return text.table("differences", statement.differences())
                 .column("statement", it -> text.get("statement.short", String.valueOf(it.statement())))
                 .column("period-end", StatementDifference::to)

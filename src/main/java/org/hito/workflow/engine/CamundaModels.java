@@ -310,7 +310,8 @@ class CamundaModels implements Models {
         return element.getDocumentations().stream()
                 .findFirst()
                 .map(Documentation::getTextContent)
-                // Running events and regional copies keep a released model, which says this whether or not mail was sent.
+                // Running events and regional copies keep a released model, which says this whether or not mail was
+                // sent.
                 .map(it -> it.replace("Las invitaciones ya se enviaron. Revise y ajuste", "Revise y ajuste"))
                 .map(String::strip)
                 .orElse("");

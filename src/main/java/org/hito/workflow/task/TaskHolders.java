@@ -113,7 +113,8 @@ public class TaskHolders {
                         ON CONFLICT DO NOTHING
                         """)
                 .param("task", id)
-                .param("remaining", remaining.toArray(UUID[]::new)).param("shared", shared)
+                .param("remaining", remaining.toArray(UUID[]::new))
+                .param("shared", shared)
                 .param("keys", keys.toArray(String[]::new))
                 .update();
     }

@@ -52,7 +52,8 @@ class StartScriptsTest {
     }
 
     private String start(String version) throws IOException {
-        Path java = Files.writeString(Files.createDirectory(folder.resolve("bin")).resolve("java"), """
+        Path java =
+                Files.writeString(Files.createDirectory(folder.resolve("bin")).resolve("java"), """
                 #!/bin/sh
                 case $1 in
                   -version) echo 'openjdk version "%s.0.1"' >&2 ;;
@@ -66,7 +67,8 @@ class StartScriptsTest {
                 .directory(folder.toFile())
                 .redirectErrorStream(true);
         script.environment().put("JAVA_HOME", folder.toString());
-        script.environment().put("HITO_JAR", Files.createFile(folder.resolve("hito.jar")).toString());
+        script.environment()
+                .put("HITO_JAR", Files.createFile(folder.resolve("hito.jar")).toString());
         script.environment().put("HITO_JAVA", "-Xmx2g");
         return new String(script.start().getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     }

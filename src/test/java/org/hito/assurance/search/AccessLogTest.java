@@ -145,7 +145,8 @@ class AccessLogTest {
     }
 
     private Integer entriesWith(String text) {
-        return jdbc.queryForObject("SELECT count(*) FROM audit_value WHERE position(? IN data) > 0", Integer.class, text);
+        return jdbc.queryForObject(
+                "SELECT count(*) FROM audit_value WHERE position(? IN data) > 0", Integer.class, text);
     }
 
     @Test

@@ -103,10 +103,12 @@ class ManyDownloadsIT {
                             .toList(),
                     home);
             assertThat(different).extracting(HttpResponse::statusCode).containsOnly(200, 503);
-            var refused = different.stream().filter(it -> it.statusCode() == 503).toList();
+            var refused =
+                    different.stream().filter(it -> it.statusCode() == 503).toList();
             assertThat(refused).isNotEmpty().allSatisfy(it -> {
                 assertThat(it.headers().firstValue("Retry-After")).hasValue("30");
-                assertThat(new String(it.body(), StandardCharsets.UTF_8)).containsAnyOf("Many files", "muchos archivos");
+                assertThat(new String(it.body(), StandardCharsets.UTF_8))
+                        .containsAnyOf("Many files", "muchos archivos");
             });
 
             var retries = refused.stream().limit(4).map(HttpResponse::request).toList();
@@ -168,7 +170,9 @@ class ManyDownloadsIT {
 
     private HttpRequest dossier(Stage stage, String language) {
         return HttpRequest.newBuilder(URI.create(server + "/api/initiatives/" + stage.initiative() + "/dossier.pdf"))
-                .header("Authorization", "Bearer " + tokens.create(stage.director()).token())
+                .header(
+                        "Authorization",
+                        "Bearer " + tokens.create(stage.director()).token())
                 .header("Accept-Language", language)
                 .timeout(Duration.ofMinutes(5))
                 .build();

@@ -1,12 +1,12 @@
 package org.hito.finance.accounting;
 
-import java.time.LocalDate;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.get;
 import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.multipart;
 
 import java.nio.charset.StandardCharsets;
 import java.time.Clock;
+import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -277,13 +277,17 @@ class AccountingImportTest {
         LocalDate earlier = money.today.minusDays(60);
         money.receive(pledge, 30, "day", earlier);
         String file = "Fecha;Aportante;Ingreso\n%s;" + contributor() + ";%d\n";
-        List<String> pages = List.of(imports.replace("/imports", ""), "/actors/" + money.contribution(pledge).at("/organisation/id").asString() + "/statement");
+        List<String> pages = List.of(
+                imports.replace("/imports", ""),
+                "/actors/" + money.contribution(pledge).at("/organisation/id").asString() + "/statement");
 
         confirm(200, answered(file.formatted(money.today, 70), ""));
         pages.forEach(it -> assertThat(money.page(it)).contains("No consta que se hayan comparado todos"));
 
         confirm(200, answered(file.formatted(earlier, 30), ""));
-        pages.forEach(it -> assertThat(money.page(it)).contains("Se comparó con la contabilidad").doesNotContain("No consta que"));
+        pages.forEach(it -> assertThat(money.page(it))
+                .contains("Se comparó con la contabilidad")
+                .doesNotContain("No consta que"));
     }
 
     @Test

@@ -169,7 +169,7 @@ class ApplicationsTest {
                 new PledgeTerms[] {applied(funder, 1200, "Regalías"), applied(funder, 300, "Feria")},
                 new PledgeTerms[] {applied(funder, 1000, "Regalías de ciencia"), applied(funder, 350, "Feria")},
                 new PledgeTerms[] {row(funder, 900, "Regalías"), row(funder, 300, "Feria")},
-new PledgeTerms[0])) {
+                new PledgeTerms[0])) {
             formulate(project, rows);
 
             assertThat(money.bean(Contributions.class).appliedFor(project)).isEmpty();
@@ -177,7 +177,7 @@ new PledgeTerms[0])) {
                     .extracting(it -> it.pledged().intValue())
                     .containsExactly(900);
             assertThat(money.contribution(ids.get("Regalías")).path("changes")).hasSize(1);
-assertThat(status(ids.get("Feria"))).isEqualTo("REFUSED");
+            assertThat(status(ids.get("Feria"))).isEqualTo("REFUSED");
         }
     }
 
@@ -197,10 +197,20 @@ assertThat(status(ids.get("Feria"))).isEqualTo("REFUSED");
 
         formulate(project, row(funder, 150, "Ensayos de laboratorio"), applied(funder, 1200, "Regalías"));
 
-        assertThat(pledged(paid, money.today.plusDays(1))).as("the application was never pledged").isEqualTo(120);
+        assertThat(pledged(paid, money.today.plusDays(1)))
+                .as("the application was never pledged")
+                .isEqualTo(120);
         assertThat(pledged(paid, money.today.plusDays(2))).isEqualTo(150);
 
-        money.award(200, money.bean(Contributions.class).appliedFor(project).getFirst().id().toString(), money.today, 900);
+        money.award(
+                200,
+                money.bean(Contributions.class)
+                        .appliedFor(project)
+                        .getFirst()
+                        .id()
+                        .toString(),
+                money.today,
+                900);
         assertThat(pledged(paid, money.today.plusDays(1))).isEqualTo(1020);
     }
 

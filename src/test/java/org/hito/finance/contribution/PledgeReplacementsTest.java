@@ -215,12 +215,12 @@ class PledgeReplacementsTest {
 
         money.award(200, contributions.applications(initiative).getFirst().id().toString(), money.today, 900);
         assertThat(phaseThree(royalties)).containsExactly("APPLICATION_AWARDED");
- assertThat(counted()).containsExactlyInAnyOrder("Arranque 120", "Regalías 900");
+        assertThat(counted()).containsExactlyInAnyOrder("Arranque 120", "Regalías 900");
 
         clock.advance(Duration.ofDays(1));
-phaseThree(royalties, row(120, "COP", null, ContributionStatus.APPLIED, "Arranque"));
+        phaseThree(royalties, row(120, "COP", null, ContributionStatus.APPLIED, "Arranque"));
         assertThat(counted()).containsExactly("Regalías 900");
- assertThat(statement("?to=" + money.today)).startsWith("pledged 900,");
+        assertThat(statement("?to=" + money.today)).startsWith("pledged 900,");
     }
 
     @Test

@@ -65,7 +65,8 @@ class AccountChangesTest {
         assertThat(change(422, fixture.person("luis", null), "email", upper).toString())
                 .contains("ana ya tiene una cuenta");
         api.call(422, admin, "POST /api/people", Map.of("username", mark, "displayName", "Luis", "email", upper));
-        UUID provided = fixture.inTransaction(() -> provisioning.open(mark, "Eva", mail)).id();
+        UUID provided = fixture.inTransaction(() -> provisioning.open(mark, "Eva", mail))
+                .id();
 
         assertThat(api.get(admin, "/api/people/" + provided).toString()).doesNotContain(mail);
         change(200, ana, "email", upper);
@@ -78,7 +79,11 @@ class AccountChangesTest {
         UUID luis = fixture.person("luis", null);
         jdbc.sql("UPDATE person SET email = ? WHERE id = ?").params(mail, luis).update();
 
-        api.call(200, admin, "PATCH /api/people/" + luis, Map.of("displayName", "Luis", "email", mail, "enabled", false));
+        api.call(
+                200,
+                admin,
+                "PATCH /api/people/" + luis,
+                Map.of("displayName", "Luis", "email", mail, "enabled", false));
         change(200, luis, "enabled", true);
 
         assertThat(signedInByAddress()).isPresent();
@@ -135,7 +140,9 @@ class AccountChangesTest {
     void theApiNamesTheInitiativesThatLoseTheirDirector() {
         Stage stage = fixture.registered();
 
-        assertThat(change(200, stage.director(), "enabled", false).path("warnings").toString())
+        assertThat(change(200, stage.director(), "enabled", false)
+                        .path("warnings")
+                        .toString())
                 .contains("DIRECTOR_LEAVES", referenceOf(stage));
     }
 

@@ -203,7 +203,7 @@ class InitiativeImporterTest {
         JsonNode read = read("", file("aportes.xlsx", content.toByteArray()));
 
         assertThat(column(read, "cash", "amount")).containsOnlyOnce("500");
- assertThat(read.path("problems").toString()).contains("celdas combinadas");
+        assertThat(read.path("problems").toString()).contains("celdas combinadas");
     }
 
     @Test

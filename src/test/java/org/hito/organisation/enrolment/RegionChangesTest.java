@@ -206,7 +206,11 @@ class RegionChangesTest extends AuditedCommandsCheck {
             name(stage, "Envigdo");
 
             assertThat(standings(stage))
-                    .containsOnly(entry("Marmato", "NOT_ADMITTED"), entry("Envigado", "PARTICIPANT"), entry("Rionegro (Antioquia)", "PARTICIPANT"), entry("Envigdo", "TO_COMPLETE"));
+                    .containsOnly(
+                            entry("Marmato", "NOT_ADMITTED"),
+                            entry("Envigado", "PARTICIPANT"),
+                            entry("Rionegro (Antioquia)", "PARTICIPANT"),
+                            entry("Envigdo", "TO_COMPLETE"));
             assertThat(api.get(stage.director(), "/api/initiatives/" + stage.initiative() + "/region-changes")
                             .path("items"))
                     .isEmpty();

@@ -61,7 +61,11 @@ class RegionTest {
 
         assertThat(region.text().lines())
                 .containsExactly(
-                        "Piedecuesta", "Barbosa (Santander)", "Departamento de Antioquia", "Depto. del Huila", "Bogotá");
+                        "Piedecuesta",
+                        "Barbosa (Santander)",
+                        "Departamento de Antioquia",
+                        "Depto. del Huila",
+                        "Bogotá");
         assertThat(List.of("Piedecuesta", "Turbo", "Pitalito", "Bogotá", "Girón", "Soacha", "Caldas (Boyacá)"))
                 .filteredOn(region::contains)
                 .containsExactly("Piedecuesta", "Turbo", "Pitalito", "Bogotá");
@@ -75,7 +79,8 @@ class RegionTest {
             String line = validated(code).text();
             assertThat(line).isNotEqualTo(code);
             assertThat(Municipalities.codes(line)).containsExactly(code);
-            assertThat(validated(Municipalities.department(code)).contains(line)).isTrue();
+            assertThat(validated(Municipalities.department(code)).contains(line))
+                    .isTrue();
         });
     }
 
@@ -172,7 +177,8 @@ class RegionTest {
 
     @Test
     void aCodeStandsForItsName() {
-        assertThat(Stream.of("5001", "05001", "99999", "Km 5", "73001 - IBAGUE", "05079 - BARBOSA").map(Municipalities::name))
+        assertThat(Stream.of("5001", "05001", "99999", "Km 5", "73001 - IBAGUE", "05079 - BARBOSA")
+                        .map(Municipalities::name))
                 .containsExactly("Medellín", "Medellín", "99999", "Km 5", "IBAGUE", "Barbosa (Antioquia)");
         assertThat(Region.parse("Pasto").contains("San Juan de Pasto (Nariño)")).isTrue();
     }

@@ -156,7 +156,8 @@ class ListImportTest {
         confirm(200, list.upload(FIRMS, file), Map.of());
 
         JsonNode codes = fixture.get("/api/actors/" + list.id("Alfa #") + "/activity-codes");
-        assertThat(codes.path("revision").asString() + " " + codes.path("mainCode").asString(""))
+        assertThat(codes.path("revision").asString() + " "
+                        + codes.path("mainCode").asString(""))
                 .isEqualToIgnoringWhitespace(stored);
     }
 

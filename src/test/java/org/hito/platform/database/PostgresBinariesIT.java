@@ -34,7 +34,8 @@ class PostgresBinariesIT {
 
     @Test
     void unpackingWithTarReturnsFalseForAnInvalidArchive() {
-        assertThat(PostgresBinaries.unpackedByTar("Linux", new byte[] {1, 2, 3}, folder)).isFalse();
+        assertThat(PostgresBinaries.unpackedByTar("Linux", new byte[] {1, 2, 3}, folder))
+                .isFalse();
     }
 
     @Test

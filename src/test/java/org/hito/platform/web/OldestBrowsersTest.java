@@ -74,8 +74,8 @@ class OldestBrowsersTest {
 
     private static String sources(String kind) throws IOException {
         StringBuilder all = new StringBuilder();
-        for (Resource file :
-                new PathMatchingResourcePatternResolver().getResources("file:src/main/frontend/" + kind + "/**/*." + kind)) {
+        for (Resource file : new PathMatchingResourcePatternResolver()
+                .getResources("file:src/main/frontend/" + kind + "/**/*." + kind)) {
             all.append(file.getContentAsString(StandardCharsets.UTF_8));
         }
         return all.toString();

@@ -57,10 +57,14 @@ class ReleasedCashTest {
 
     @Test
     void aValueBelowTheAmountInDollarsIsAskedAbout() {
-        JsonNode spent = money.submit(200, "/api/contributions/" + dollars + "/spendings", money.entryData(900, "pesoValue", 400));
+        JsonNode spent = money.submit(
+                200, "/api/contributions/" + dollars + "/spendings", money.entryData(900, "pesoValue", 400));
 
         assertThat(spent.path("warnings").findValuesAsString("code")).containsExactly("PESO_VALUE_TOO_LOW");
-        assertThat(money.get(money.path() + "/movements?kind=SPENT").at("/items/0/pesoValue").asInt()).isEqualTo(400);
+        assertThat(money.get(money.path() + "/movements?kind=SPENT")
+                        .at("/items/0/pesoValue")
+                        .asInt())
+                .isEqualTo(400);
     }
 
     @Test

@@ -47,7 +47,10 @@ class FirmCounterTest {
                     csv.toString(),
                     Map.of(),
                     it -> it.count(
-                            new ClusterScope(new UUID(0, 0), "0111, 351", "Medellín"), participants, TestExtracts.DAY, 4));
+                            new ClusterScope(new UUID(0, 0), "0111, 351", "Medellín"),
+                            participants,
+                            TestExtracts.DAY,
+                            4));
 
             assertThat(count.nits())
                     .isNotEmpty()
@@ -88,7 +91,8 @@ class FirmCounterTest {
 
     @Test
     void aFileWhoseCodesAreALetterAndSixDigitsIsOfRevisionThree() {
-        int revision = TestExtracts.read("nit;estado;ciiu\n900000000;ACTIVA;G521102\n", Map.of(), it -> it.revision(null));
+        int revision =
+                TestExtracts.read("nit;estado;ciiu\n900000000;ACTIVA;G521102\n", Map.of(), it -> it.revision(null));
 
         assertThat(revision).isEqualTo(3);
     }

@@ -72,7 +72,9 @@ class ContributionPages {
                 !contributionJson.annulled()
                         && team.permission(contribution.initiative()).isGranted());
         model.addAttribute("stopped", projects.frozen(contribution).orElse(null));
-        if (!contribution.applied()) { movements(contributionJson).addTo(model); }
+        if (!contribution.applied()) {
+            movements(contributionJson).addTo(model);
+        }
         return "finance/contribution";
     }
 

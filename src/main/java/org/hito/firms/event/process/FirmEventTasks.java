@@ -28,7 +28,8 @@ class FirmEventTasks implements TaskScopes, TaskSubjects, TaskAside {
     private final EventInvitations invitations;
     private final MessageSource messages;
 
-    FirmEventTasks(FirmEvents firmEvents, FirmEventDeadlines deadlines, EventInvitations invitations, MessageSource messages) {
+    FirmEventTasks(
+            FirmEvents firmEvents, FirmEventDeadlines deadlines, EventInvitations invitations, MessageSource messages) {
         this.firmEvents = firmEvents;
         this.deadlines = deadlines;
         this.invitations = invitations;

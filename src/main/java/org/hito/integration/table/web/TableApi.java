@@ -130,7 +130,8 @@ class TableApi {
                 .writeXlsx(() -> attach(name + ".xlsx", XlsxSheet.CONTENT_TYPE, response));
     }
 
-    private LiveTableFileWriter open(String name, @Nullable UUID initiative, String format, HttpServletRequest request) {
+    private LiveTableFileWriter open(
+            String name, @Nullable UUID initiative, String format, HttpServletRequest request) {
         LiveTables.Declared table = tables.get(name);
         LiveTableFileWriter file = new LiveTableFileWriter(
                 catalogue.get(name), calendar.zone(), after -> reader.batch(table, initiative, after));

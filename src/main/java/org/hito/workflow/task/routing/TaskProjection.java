@@ -1,8 +1,8 @@
 package org.hito.workflow.task.routing;
 
-import java.util.Collections;
 import java.time.Clock;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
