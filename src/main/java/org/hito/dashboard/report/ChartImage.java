@@ -15,7 +15,7 @@ import java.util.Arrays;
 import java.util.Base64;
 import javax.imageio.ImageIO;
 import org.hito.platform.Colour;
-import org.hito.platform.lock.Rendering;
+import org.hito.platform.Rendering;
 import org.hito.results.reading.IndicatorChart;
 
 /** Draws an indicator chart as a PNG, because the PDF renderer has no SVG. The template adds the labels, so no system font is needed. */

@@ -17,7 +17,7 @@ import org.hito.platform.CommunityCalendar;
 import org.hito.platform.CommunityProfile;
 import org.hito.platform.PdfPrinter;
 import org.hito.platform.PdfSheet;
-import org.hito.platform.lock.Rendering;
+import org.hito.platform.Rendering;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 

@@ -16,8 +16,8 @@ import javax.imageio.stream.ImageInputStream;
 import org.hito.platform.BadInput;
 import org.hito.platform.Colour;
 import org.hito.platform.CommunityProfile;
+import org.hito.platform.Rendering;
 import org.hito.platform.Sha256;
-import org.hito.platform.lock.Rendering;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
 

@@ -3,6 +3,7 @@ package org.hito.platform.lock;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import org.hito.platform.Busy;
+import org.hito.platform.WaitLimit;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.support.TransactionSynchronizationManager;

@@ -6,7 +6,7 @@ import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.dhatim.fastexcel.Workbook;
-import org.hito.platform.lock.Rendering;
+import org.hito.platform.Rendering;
 
 /** Writes workbooks within the bound of {@link Rendering}. */
 public final class Workbooks {

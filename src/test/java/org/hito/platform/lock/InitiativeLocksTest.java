@@ -20,6 +20,7 @@ import org.hito.audit.AuditStream;
 import org.hito.audit.SharedAuditEvents;
 import org.hito.platform.Busy;
 import org.hito.platform.Savepoints;
+import org.hito.platform.WaitLimit;
 import org.hito.platform.scheduling.JobItem;
 import org.hito.platform.scheduling.JobItems;
 import org.hito.testing.AtOnce;

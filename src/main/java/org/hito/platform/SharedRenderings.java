@@ -1,4 +1,4 @@
-package org.hito.platform.lock;
+package org.hito.platform;
 
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;

@@ -1,4 +1,4 @@
-package org.hito.platform.lock;
+package org.hito.platform;
 
 import java.time.Duration;
 

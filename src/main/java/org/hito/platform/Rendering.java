@@ -1,11 +1,9 @@
-package org.hito.platform.lock;
+package org.hito.platform;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
-import org.hito.platform.AsOfTime;
-import org.hito.platform.Busy;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /**
@@ -51,7 +49,7 @@ public final class Rendering {
         }
     }
 
-    /** A view of the past may wait in its transaction: it holds no lock, and {@link HeavyReads} allows for its connection. */
+    /** A view of the past may wait in its transaction: it holds no lock, and {@code HeavyReads} allows for its connection. */
     static boolean mayWait() {
         return !ADMITTED.isBound()
                 && (!TransactionSynchronizationManager.isActualTransactionActive() || AsOfTime.read() != null);

@@ -1,4 +1,4 @@
-package org.hito.platform.lock;
+package org.hito.platform;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -17,8 +17,6 @@ import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
-import org.hito.platform.AsOfTime;
-import org.hito.platform.Busy;
 import org.hito.platform.web.Workbooks;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
