@@ -61,7 +61,7 @@ class OutdatedSources {
     /** A file that adds nothing to a contribution raises no doubt about it. */
     private boolean isDoubtful(Contribution it, List<Contribution> all, List<EntryValues> added) {
         return !added.isEmpty()
-                && (siblings(it, all).anyMatch(other -> isNewer(other, it))
+                && (siblings(it, all).anyMatch(other -> isNewer(other, it) || couldTake(other, added))
                         || exceedsOutstanding(it, added)
                         || belongsToOlder(it, all, added));
     }
@@ -86,6 +86,12 @@ class OutdatedSources {
                         .thenComparing(Contribution::promisedAt)
                         .compare(other, it)
                 >= 0;
+    }
+
+    /** Two agreements can run side by side, and one month's file may have had rows of only one. */
+    private static boolean couldTake(Contribution other, List<EntryValues> rows) {
+        return other.outstanding().signum() > 0
+                || (other.unspent().signum() > 0 && rows.stream().anyMatch(row -> row.kind() == Movement.Kind.SPENT));
     }
 
     private static boolean exceedsOutstanding(Contribution it, List<EntryValues> rows) {

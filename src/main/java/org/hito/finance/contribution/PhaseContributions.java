@@ -52,7 +52,7 @@ public class PhaseContributions {
      *
      * @param inKind null for cash
      * @param rowId that of its row in the form, which a carried row shares with its pledge; empty if it has none
-     * @param decisionDue of an application. A chamber's form may lack it, and then the last day stands in
+     * @param decisionDue of an application. A chamber's form may lack it, and then the last day is used
      */
     public record SecuredResource(
             String contributor,

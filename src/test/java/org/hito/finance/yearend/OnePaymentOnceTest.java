@@ -68,6 +68,13 @@ class OnePaymentOnceTest {
         assertThat(outcomes(asked)).containsExactly("INVALID");
 
         money.confirm(money.upload(file, "contribution:" + next));
+        assertThat(questions(money.upload(HEADINGS + row(5, "RC-3;;Giro;5;"))))
+                .as("while the older one is outstanding")
+                .containsExactly("contribution");
+        money.writeOff(200, old, 40);
+        assertThat(questions(money.upload(HEADINGS + row(5, "CE-2;;Taxi;;5"))))
+                .as("while the older one has cash")
+                .containsExactly("contribution");
         assertThat(money.upload(HEADINGS + row(5, "RC-3;;Giro;5;"))
                         .at("/rows/0/values/contribution")
                         .asString())
