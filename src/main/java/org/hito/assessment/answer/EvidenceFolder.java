@@ -118,7 +118,7 @@ public class EvidenceFolder {
                         calendar.zone(),
                         after -> new PageOf<>(
                                 cited.stream().map(CitedRow::values).toList(), null))
-                .writeXlsx(StreamUtils.nonClosing(zip));
+                .writeXlsx(() -> StreamUtils.nonClosing(zip));
         List<String> ids = cited.stream()
                 .flatMap(it -> DOCUMENT_ID.matcher(it.files()).results())
                 .map(MatchResult::group)
