@@ -57,8 +57,9 @@ public class ComparedColumnsTest {
             business_market_step | organisation person
             encounter_deal | channel
             annulment | title grounds replaced_by person at
-            contribution | pledged_on first_due
+            contribution | pledged_on first_due application decision_due
             contribution_change | contribution kind day written_off fields amount_before due_before terms_before grounds person at
+            contribution_change | purpose_before signed_before until_before
             contribution_movement | contribution kind told_by
             finance_statement | initiatives chosen figures reported
             finance_statement_file | statement format content

@@ -5,6 +5,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 import org.springframework.util.FileSystemUtils;
 
 /**
@@ -64,10 +65,11 @@ final class StagedData {
     private void change(String place, Path former) throws IOException {
         Path old = root.resolve(place);
         if (Files.exists(old)) {
-            DataFolder.createPrivate(former.resolve(place).getParent());
+            DataFolder.createPrivate(
+                    Objects.requireNonNull(former.resolve(place).getParent()));
             Files.move(old, former.resolve(place));
         }
-        DataFolder.createPrivate(old.getParent());
+        DataFolder.createPrivate(Objects.requireNonNull(old.getParent()));
         Files.move(next.resolve(place), old);
     }
 
