@@ -191,7 +191,7 @@ class LiveTablesIT {
                 WITH added AS (
                   INSERT INTO contribution_movement (id, contribution, kind, day, amount, concept, told_by, recorded_by, recorded_at, undone)
                   SELECT gen_random_uuid(), c.id, m.kind, DATE '2020-01-01', 7, m.concept, 'test', p.proposer, past_change(), m.concept = 'undone'
-                  FROM contribution c JOIN project p ON p.id = c.project AND c.withdrawn_at IS NULL,
+                  FROM contribution_now c JOIN project p ON p.id = c.project AND c.withdrawn_at IS NULL,
                     (VALUES ('SPENT', 'budget'), ('SPENT', 'outside'), ('SPENT', 'undone'), ('RECEIVED', 'undone')) m (kind, concept)
                   RETURNING *)
                 INSERT INTO project_spending (id, project, contribution, amount, spent_on, concept, evidence, recorded_by, recorded_at)
