@@ -28,12 +28,14 @@ public class AccountAddresses {
         this.jdbc = jdbc;
     }
 
-    /** The holder's name. The lock of new usernames keeps a free address free until the caller's transaction ends. */
+    /** The holder's name. A lock keeps a free address free until the caller's transaction ends. */
     public Optional<String> holder(@Nullable String email) {
         if (email == null) {
             return Optional.empty();
         }
-        jdbc.sql("SELECT pg_advisory_xact_lock(hashtext('identity.usernames'))").query(row -> {});
+        jdbc.sql("SELECT pg_advisory_xact_lock(hashtext('identity.address ' || lower(?)))")
+                .param(email)
+                .query(row -> {});
         return jdbc.sql("SELECT display_name FROM person p WHERE lower(email) = lower(?) AND " + HOLDS
                         + "ORDER BY created_at LIMIT 1")
                 .param(email)
