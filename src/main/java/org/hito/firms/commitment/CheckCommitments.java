@@ -16,6 +16,7 @@ import org.hito.command.None;
 import org.hito.firms.commitment.CommitmentWithResult.Result;
 import org.hito.initiative.TeamAccess;
 import org.hito.organisation.register.Commitment;
+import org.hito.organisation.register.CommitmentReworded;
 import org.hito.platform.CurrentUser;
 import org.hito.platform.Permission;
 import org.hito.workflow.task.command.CommandForm;
@@ -23,6 +24,7 @@ import org.hito.workflow.task.command.FormCommand;
 import org.hito.workflow.task.command.FormInput;
 import org.hito.workflow.task.form.FormPrefill;
 import org.jspecify.annotations.Nullable;
+import org.springframework.context.event.EventListener;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 import tools.jackson.databind.json.JsonMapper;
@@ -159,27 +161,34 @@ public class CheckCommitments implements FormCommand<CommitmentWithResult, None>
         checks.close(ask);
     }
 
-    private void saveResult(CommitmentWithResult it, CheckCommitmentsForm.Row submitted) {
-        table.add(
-                it.id(),
-                new Result(
-                        submitted.kept(),
-                        submitted.hours(),
-                        submitted.amount(),
-                        submitted.words(),
-                        currentUser.person(),
-                        clock.instant()));
+    /** A reworded commitment keeps its result, and its place in a check. */
+    @EventListener
+    void on(CommitmentReworded event) {
+        table.moveCheck(event.before(), event.after());
+        Result result = table.results(List.of(event.before())).get(event.before());
+        if (result != null) {
+            store(event.initiative(), event.after(), event.commitment(), null, result);
+        }
+    }
+
+    private void saveResult(CommitmentWithResult it, CheckCommitmentsForm.Row row) {
+        Result result =
+                new Result(row.kept(), row.hours(), row.amount(), row.words(), currentUser.person(), clock.instant());
+        store(it.initiative(), it.id(), it.commitment(), it.result(), result);
+    }
+
+    private void store(UUID initiative, UUID id, Commitment commitment, @Nullable Result before, Result submitted) {
+        table.add(id, submitted);
         AuditEntry entry = AuditEntry.of(
-                        AuditStream.initiative(it.initiative()),
+                        AuditStream.initiative(initiative),
                         switch (submitted.kept()) {
                             case YES -> SharedAuditEvents.COMMITMENT_KEPT;
                             case PARTLY -> SharedAuditEvents.COMMITMENT_PARTLY_KEPT;
                             case NO -> SharedAuditEvents.COMMITMENT_NOT_KEPT;
                         })
-                .with("commitment", it.id().toString())
-                .with("name", it.by().name())
-                .with("description", it.commitment().description());
-        Result before = it.result();
+                .with("commitment", id.toString())
+                .with("name", commitment.actor())
+                .with("description", commitment.description());
         auditLog.record(
                 before == null
                         ? entry.with("hours", submitted.hours())
@@ -189,7 +198,7 @@ public class CheckCommitments implements FormCommand<CommitmentWithResult, None>
     }
 
     /** Logs the old and the new value of each field. */
-    private static AuditEntry corrected(AuditEntry entry, Result before, CheckCommitmentsForm.Row submitted) {
+    private static AuditEntry corrected(AuditEntry entry, Result before, Result submitted) {
         AuditEntry corrected = entry.with("was", before.kept().standing.name())
                 .with("became", submitted.kept().standing.name());
         corrected = withChange(corrected, "hours", before.hours(), submitted.hours());

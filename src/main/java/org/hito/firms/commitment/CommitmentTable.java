@@ -84,6 +84,12 @@ class CommitmentTable {
         }
     }
 
+    void moveCheck(UUID from, UUID to) {
+        jdbc.sql("UPDATE business_commitment_asked SET commitment = ? WHERE commitment = ?")
+                .params(to, from)
+                .update();
+    }
+
     UUID initiative(UUID ask) {
         return jdbc.sql("SELECT initiative FROM business_commitment_ask WHERE id = ?")
                 .param(ask)

@@ -20,6 +20,11 @@ public record Commitment(
         amount = NormalisedNumbers.numberOrNull(amount);
     }
 
+    /** Without the texts that can be reworded. */
+    Commitment terms() {
+        return new Commitment(actor, kind, "", hoursPerMonth, amount, currency, "", until);
+    }
+
     Commitment by(String name) {
         return new Commitment(name, kind, description, hoursPerMonth, amount, currency, signatory, until);
     }

@@ -3,10 +3,12 @@ package org.hito.organisation.register;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -94,6 +96,7 @@ public class ParticipantRegister {
     public void commitments(UUID initiative, Collection<Commitment> commitments) {
         ParticipantLookup participantLookup = locked(initiative);
         Map<Commitment, UUID> before = participantTable.commitments(initiative);
+        Map<Commitment, UUID> added = new LinkedHashMap<>();
         List<ClusterParticipant> joining = new ArrayList<>();
         for (Commitment reported : commitments) {
             ClusterParticipant participant =
@@ -104,6 +107,7 @@ public class ParticipantRegister {
             }
             if (before.remove(commitment) == null) {
                 UUID id = participantTable.add(initiative, participant.id(), commitment);
+                added.put(commitment, id);
                 auditLog.record(entry(initiative, OrganisationAuditEvents.COMMITMENT_RECORDED, commitment.actor())
                         .with("commitment", id.toString())
                         .with(
@@ -123,8 +127,20 @@ public class ParticipantRegister {
             auditLog.record(entry(initiative, OrganisationAuditEvents.COMMITMENT_DROPPED, gone.actor())
                     .with("kind", gone.kind().name())
                     .with("description", gone.description()));
+            List<Commitment> successors = withTermsOf(gone, added.keySet());
+            if (successors.size() == 1 && withTermsOf(gone, before.keySet()).size() == 1) {
+                Commitment next = successors.getFirst();
+                events.publishEvent(
+                        new CommitmentReworded(initiative, id, Objects.requireNonNull(added.get(next)), next));
+            }
         });
         join(initiative, participantLookup, joining);
+    }
+
+    private static List<Commitment> withTermsOf(Commitment model, Set<Commitment> commitments) {
+        return commitments.stream()
+                .filter(it -> it.terms().equals(model.terms()))
+                .toList();
     }
 
     /**

@@ -11,6 +11,7 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.function.BiConsumer;
 import org.hito.creation.phase.CreationFixture;
 import org.hito.creation.phase.CreationFixture.Stage;
 import org.hito.organisation.register.Commitment;
@@ -22,6 +23,8 @@ import org.hito.testing.As;
 import org.hito.testing.HitoTest;
 import org.hito.testing.TestClock;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.test.web.servlet.MockMvc;
 import org.springframework.test.web.servlet.request.MockHttpServletRequestBuilder;
@@ -168,6 +171,35 @@ class CommitmentsTest {
         assertThat(Answer.of(mvc, 200, get(initiative + "/commitments").with(as.visitor(auditor))))
                 .as("both entries tell what the table has")
                 .contains("Cumplido")
+                .doesNotContain("En el historial figura");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"10, PARTLY_KEPT", "20, RUNNING"})
+    void aRewordedCommitmentKeepsItsResultUnlessItsTermsChange(BigDecimal hours, String standing) {
+        Stage stage = fixture.registered();
+        BiConsumer<String, BigDecimal> promise =
+                (text, monthly) -> transaction.executeWithoutResult(_ -> register.commitments(
+                        stage.initiative(),
+                        List.of(new Commitment(
+                                "Andina " + stage.initiative(),
+                                CommitmentKind.TIME,
+                                text,
+                                monthly,
+                                null,
+                                null,
+                                "Gerencia",
+                                null))));
+        promise.accept("Asitir a las mesas", BigDecimal.TEN);
+        String all = "/api/initiatives/" + stage.initiative() + "/commitments";
+        String id = JsonPath.read(send(200, stage, get(all), null), "$.items[0].id");
+        send(200, stage, post("/api/commitments/" + id + "/result"), told("\"kept\":\"PARTLY\",\"hours\":30"));
+
+        promise.accept("Asistir a las mesas", hours);
+
+        assertThat(standings(stage)).containsExactly(standing);
+        assertThat(Answer.of(mvc, 200, get(all.substring(4)).with(as.visitor(stage.director()))))
+                .contains("Asistir a las mesas")
                 .doesNotContain("En el historial figura");
     }
 
