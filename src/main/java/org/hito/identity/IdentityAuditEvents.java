@@ -26,6 +26,7 @@ public final class IdentityAuditEvents {
     public static final String PASSWORD_CHANGED = "identity.password-changed";
     public static final String PASSWORD_LINK_ASKED = "identity.password-link-asked";
     public static final String PASSWORD_LINK_MADE = "identity.password-link-made";
+    public static final String PASSWORD_REMOVED = "identity.password-removed";
     public static final String PASSWORD_SET = "identity.password-set";
     public static final String PERSON_ADDED = "identity.person-added";
     public static final String PERSON_CAME = "identity.person-came";

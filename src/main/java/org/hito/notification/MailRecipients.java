@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.UUID;
 import org.hito.identity.Addressee;
 import org.hito.identity.People;
+import org.hito.identity.person.AlteredAddresses;
 import org.hito.organisation.contact.ContactPerson;
 import org.hito.organisation.contact.ReachableContacts;
 import org.springframework.stereotype.Component;
@@ -15,10 +16,12 @@ public class MailRecipients {
 
     private final People people;
     private final ReachableContacts contacts;
+    private final AlteredAddresses addresses;
 
-    MailRecipients(People people, ReachableContacts contacts) {
+    MailRecipients(People people, ReachableContacts contacts, AlteredAddresses addresses) {
         this.people = people;
         this.contacts = contacts;
+        this.addresses = addresses;
     }
 
     Optional<Addressee> of(Mail mail) {
@@ -29,7 +32,8 @@ public class MailRecipients {
             return Optional.of(new Addressee(mail.id(), address, address));
         }
         if (person != null) {
-            return Optional.ofNullable(people.addressees(List.of(person)).get(person));
+            return Optional.ofNullable(people.addressees(List.of(person)).get(person))
+                    .filter(_ -> !addresses.isKnownAsAltered(person));
         }
         return contact == null
                 ? Optional.empty()

@@ -19,7 +19,9 @@ import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.hito.audit.RecordCheck;
 import org.hito.council.minutes.MinutesFixture;
+import org.hito.identity.AccountMail;
 import org.hito.identity.NewCredentials;
 import org.hito.identity.password.ForgottenPassword;
 import org.hito.identity.provider.ExternalSignIn;
@@ -40,6 +42,7 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.mock.web.MockHttpServletResponse;
 import org.springframework.test.web.servlet.MockMvc;
 import org.springframework.test.web.servlet.request.MockHttpServletRequestBuilder;
+import org.springframework.transaction.support.TransactionTemplate;
 
 /**
  * Tests the mailed links for one-time sign-in and password reset, from requesting the link to arriving at the page that
@@ -199,6 +202,26 @@ class SignInByMailTest {
 
         api.call(200, admin, "PATCH /api/people/" + person, invited);
         api.call(201, admin, "POST /api/invitations/" + person + "/again", Map.of());
+    }
+
+    @Test
+    void noMailGoesToAnAddressThatIsKnownToDiffer(
+            @Autowired RecordCheck records,
+            @Autowired AccountMail accountMail,
+            @Autowired TransactionTemplate transaction)
+            throws Exception {
+        UUID person = addedWithoutPassword();
+        String setAddress = "UPDATE person SET email = ? WHERE id = ?";
+        jdbc.sql(setAddress).params("other-" + address(person), person).update();
+        records.on("/people/" + person);
+        transaction.executeWithoutResult(_ -> accountMail.write(person, null, "notification.test.mail", Map.of(), "/"));
+
+        assertThat(mails(person)).isEmpty();
+
+        jdbc.sql(setAddress).params(address(person), person).update();
+        records.on("/people/" + person);
+        transaction.executeWithoutResult(_ -> accountMail.write(person, null, "notification.test.mail", Map.of(), "/"));
+        assertThat(mails(person)).hasSize(1);
     }
 
     @Test

@@ -12,6 +12,7 @@ import org.hito.identity.IdentityAuditEvents;
 import org.hito.identity.IdentitySettings;
 import org.hito.identity.PersonView;
 import org.hito.identity.SecretToken;
+import org.hito.identity.person.AccountAddresses;
 import org.hito.identity.person.AccountVersions;
 import org.hito.identity.person.PasswordRules;
 import org.hito.identity.person.PeopleQueries;
@@ -50,6 +51,7 @@ public class PasswordChange {
     private final JdbcClient jdbc;
     private final PasswordEncoder passwords;
     private final PersonRules rules;
+    private final AccountAddresses addresses;
     private final SignInThrottle throttle;
     private final OpenSessions sessions;
     private final Tokens tokens;
@@ -66,6 +68,7 @@ public class PasswordChange {
             JdbcClient jdbc,
             PasswordEncoder passwords,
             PersonRules rules,
+            AccountAddresses addresses,
             SignInThrottle throttle,
             OpenSessions sessions,
             Tokens tokens,
@@ -80,6 +83,7 @@ public class PasswordChange {
         this.jdbc = jdbc;
         this.passwords = passwords;
         this.rules = rules;
+        this.addresses = addresses;
         this.throttle = throttle;
         this.sessions = sessions;
         this.tokens = tokens;
@@ -128,7 +132,12 @@ public class PasswordChange {
         if (!isActing(id)) {
             person.passwordTrustedFrom = null;
         }
-        set(person, fresh, null, IdentityAuditEvents.PASSWORD_SET);
+        set(person, fresh, null, IdentityAuditEvents.PASSWORD_SET, () -> {
+            // With a password, a withdrawn invitation's account holds its address again.
+            if (addresses.freedBy(id)) {
+                addresses.requireFree(person.email);
+            }
+        });
     }
 
     /** Creates a link to be handed over or sent as an invitation. The caller has checked the permission. */

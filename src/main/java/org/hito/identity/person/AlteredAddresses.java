@@ -6,7 +6,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.stereotype.Component;
 
-/** Finds mail addresses that were changed in the database. No link that opens an account may go to one. */
+/** Finds mail addresses that were changed in the database. No mail may go to one. */
 @Component
 public class AlteredAddresses {
 
@@ -16,6 +16,14 @@ public class AlteredAddresses {
 
     AlteredAddresses(RecordCheck records) {
         this.records = records;
+    }
+
+    /** Whether the last comparison found a difference. Unlike {@link #isAltered}, this reads nothing. */
+    public boolean isKnownAsAltered(UUID person) {
+        return records.last().stream()
+                .anyMatch(it -> it.kind().equals(PersonRecords.ACCOUNT)
+                        && it.field().equals(PersonRecords.EMAIL)
+                        && it.ids().containsValue(person.toString()));
     }
 
     /** Compares the address with the audit log now, because the last full comparison may be older than the change. */

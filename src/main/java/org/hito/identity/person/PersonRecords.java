@@ -143,6 +143,7 @@ public class PersonRecords implements RecordDeclaration, AuditBackfill {
                                 IdentityAuditEvents.PASSWORD_CHANGED,
                                 IdentityAuditEvents.PASSWORD_LINK_ASKED,
                                 IdentityAuditEvents.PASSWORD_LINK_MADE,
+                                IdentityAuditEvents.PASSWORD_REMOVED,
                                 IdentityAuditEvents.PASSWORD_SET,
                                 IdentityAuditEvents.SESSIONS_ENDED,
                                 IdentityAuditEvents.SIGN_IN_FAILED,

@@ -4,6 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.get;
 import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.post;
 
+import java.sql.Timestamp;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -13,6 +18,7 @@ import org.hito.creation.phase.CreationFixture.Stage;
 import org.hito.identity.PersonView;
 import org.hito.identity.signin.SignIn;
 import org.hito.identity.token.CalendarFeedTokens;
+import org.hito.platform.MovableClock;
 import org.hito.testing.Answer;
 import org.hito.testing.Api;
 import org.hito.testing.As;
@@ -101,6 +107,7 @@ class AccountChangesTest {
 
         assertThat(signedInByAddress()).contains(second);
         api.call(409, admin, "POST /api/invitations/" + first + "/again", Map.of());
+        api.call(409, admin, "PUT /api/people/" + first + "/password", Map.of("password", PASSWORD));
         change(422, first, "enabled", true);
         change(200, first, "email", "other-" + mail);
         api.call(201, admin, "POST /api/invitations/" + first + "/again", Map.of());
@@ -118,6 +125,61 @@ class AccountChangesTest {
 
         assertThat(calendars.holder(secret)).isEmpty();
         Answer.of(mvc, 404, get(invitation.get("path").asString()));
+    }
+
+    @Test
+    void theUpgradeRemovesAPasswordThatAProvidersUserGotByMail(
+            @Autowired UnsafeCredentials step, @Autowired PasswordChange passwords, @Autowired MovableClock clock) {
+        UUID eva = fixture.person("eva", null);
+        UUID ana = withAddressAndPassword();
+        for (UUID person : List.of(eva, ana)) {
+            // The account is joined afterwards with an earlier time, because such a link no longer works.
+            Instant joined = clock.instant().minusSeconds(60);
+            passwords.byLink(
+                    fixture.as(admin, () -> passwords.mailedLink(person)).token(), PASSWORD);
+            jdbc.sql("""
+                            INSERT INTO person_account (id, person, provider, issuer, subject, label, joined_at)
+                            VALUES (gen_random_uuid(), ?, 'keycloak', 'issuer', ?, 'Cuenta', ?)
+                            """)
+                    .params(person, person.toString(), Timestamp.from(joined))
+                    .update();
+        }
+
+        run(step);
+
+        assertThat(jdbc.sql("SELECT id FROM person WHERE id IN (?, ?) AND password_hash IS NOT NULL")
+                        .params(eva, ana)
+                        .query(UUID.class)
+                        .list())
+                .containsExactly(ana);
+    }
+
+    @Test
+    void theUpgradeRemovesOnlyACalendarLinkThatIsOlderThanAClosing(
+            @Autowired UnsafeCredentials step, @Autowired CalendarFeedTokens calendars, @Autowired MovableClock clock) {
+        Map<UUID, String> secrets = new LinkedHashMap<>();
+        for (UUID person : List.of(fixture.person("eva", null), fixture.person("ana", null))) {
+            change(200, person, "enabled", false);
+            change(200, person, "enabled", true);
+            clock.advance(Duration.ofSeconds(1));
+            secrets.put(person, fixture.as(person, () -> calendars.create(Locale.ENGLISH)));
+        }
+        jdbc.sql("UPDATE calendar_address SET created_at = created_at - interval '1 day' WHERE person = ?")
+                .param(secrets.keySet().iterator().next())
+                .update();
+
+        run(step);
+
+        assertThat(secrets.values()).map(it -> calendars.holder(it).isPresent()).containsExactly(false, true);
+    }
+
+    private void run(UnsafeCredentials step) {
+        fixture.as(
+                admin,
+                () -> fixture.inTransaction(() -> {
+                    step.find().forEach(it -> it.change().run());
+                    return step;
+                }));
     }
 
     @Test
