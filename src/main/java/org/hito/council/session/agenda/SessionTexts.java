@@ -48,9 +48,9 @@ public class SessionTexts implements TitleTemplates {
         return message(ANY_OTHER + ".text", OF_RECORD);
     }
 
-    /** The default description of how a body is convened. It mentions mail only if mail is really sent. */
+    /** The default description of how a body is convened. It names no mail, because none has been delivered yet. */
     public String notice() {
-        return message(byMail() ? NOTICE : NOTICE_HERE, OF_RECORD);
+        return message(NOTICE_HERE, OF_RECORD);
     }
 
     public boolean byMail() {

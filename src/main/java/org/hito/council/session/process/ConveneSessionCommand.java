@@ -210,15 +210,14 @@ public class ConveneSessionCommand
         return new AgendaTemplate(points, true);
     }
 
-    /** The help texts: the rule's notice period and, if no mail is sent, what members see instead. */
+    /** The help texts: the rule's notice period and how members learn of the session. */
     private Map<String, String> help(Body body) {
         Locale language = LocaleContextHolder.getLocale();
         String days = texts.getMessage(
                 "council.session.notice-days", new Object[] {body.rule().noticeDays()}, language);
         Map<String, String> help = new HashMap<>(Map.of("date", days));
-        if (!sessionTexts.byMail()) {
-            help.put("notice", texts.getMessage("council.session.no-mail", null, language));
-        }
+        String notice = sessionTexts.byMail() ? "council.session.also-mail" : "council.session.no-mail";
+        help.put("notice", texts.getMessage(notice, null, language));
         if (body.advisory()) {
             help.put("items", texts.getMessage("advisory.convene.items", null, language));
             help.put("others", texts.getMessage("advisory.convene.others", null, language));

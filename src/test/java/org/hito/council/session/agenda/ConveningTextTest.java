@@ -16,15 +16,12 @@ class ConveningTextTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void namesTheChannelByWhichTheSessionWasConvened(boolean leaves) {
+    void proposesNoMailButTranslatesAStoredNoticeThatNamesIt(boolean leaves) {
         SessionTexts words = words(leaves);
 
-        assertThat(words.notice().contains("correo")).isEqualTo(leaves);
-        assertThat(words.notice(words.notice(), Locale.ENGLISH))
-                .startsWith(leaves ? "By email" : "By notification in Hito");
-        // a session keeps the channel by which it was convened, even if mail is later turned on or off
-        assertThat(words(!leaves).notice(words.notice(), Locale.ENGLISH))
-                .startsWith(leaves ? "By email" : "By notification in Hito");
+        assertThat(words.notice(words.notice(), Locale.ENGLISH)).startsWith("By notification in Hito");
+        String stored = "Por correo electrónico a cada miembro, con el orden del día, y en la página de la sesión.";
+        assertThat(words.notice(stored, Locale.ENGLISH)).startsWith("By email");
     }
 
     private static SessionTexts words(boolean leaves) {
