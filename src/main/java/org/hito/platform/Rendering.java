@@ -1,7 +1,10 @@
 package org.hito.platform;
 
 import java.io.IOException;
+import java.io.OutputStream;
 import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
@@ -30,7 +33,30 @@ public final class Rendering {
         T render() throws IOException;
     }
 
+    /** Starts a download. Until then, a failure can still be answered with an error page. */
+    public interface Download {
+        OutputStream start() throws IOException;
+    }
+
+    public interface Content {
+        void writeTo(OutputStream out) throws IOException;
+    }
+
     private Rendering() {}
+
+    /** For a file of any size. It goes through a temporary file, and the download starts when that is complete. */
+    public static void send(Download download, Content content) throws IOException {
+        Path file = Files.createTempFile("hito-download", null);
+        try (OutputStream out = Files.newOutputStream(file)) {
+            run(() -> {
+                content.writeTo(out);
+                return file;
+            });
+            Files.copy(file, download.start());
+        } finally {
+            Files.delete(file);
+        }
+    }
 
     /** Runs the work in one place, which the renderings inside it share. Throws {@link Busy} if it gets none. */
     public static <T> T run(Work<T> work) {

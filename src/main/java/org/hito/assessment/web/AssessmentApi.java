@@ -11,6 +11,7 @@ import org.hito.assessment.questionnaire.QuestionnaireSummary;
 import org.hito.platform.Ids;
 import org.hito.platform.PageLimit;
 import org.hito.platform.PageOf;
+import org.hito.platform.Rendering;
 import org.hito.platform.web.ExpensiveExport;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpHeaders;
@@ -66,11 +67,15 @@ class AssessmentApi {
     void evidence(@PathVariable String id, @PathVariable String scheme, HttpServletResponse response)
             throws IOException {
         Assessor.Selection selection = assessor.select(id, scheme);
-        response.setContentType("application/zip");
-        response.setHeader(
-                HttpHeaders.CONTENT_DISPOSITION,
-                "attachment; filename=\"%s-%s.zip\""
-                        .formatted(selection.initiative().reference(), scheme));
-        folder.write(selection, response.getOutputStream());
+        Rendering.send(
+                () -> {
+                    response.setContentType("application/zip");
+                    response.setHeader(
+                            HttpHeaders.CONTENT_DISPOSITION,
+                            "attachment; filename=\"%s-%s.zip\""
+                                    .formatted(selection.initiative().reference(), scheme));
+                    return response.getOutputStream();
+                },
+                out -> folder.write(selection, out));
     }
 }

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import org.hito.platform.PageOf;
+import org.hito.platform.Rendering;
 import org.hito.platform.web.Csv;
 import org.hito.platform.web.Workbooks;
 import org.hito.platform.web.XlsxSheet;
@@ -58,7 +59,7 @@ public final class LiveTableFileWriter {
         text.flush();
     }
 
-    public void writeXlsx(Workbooks.Download download) throws IOException {
+    public void writeXlsx(Rendering.Download download) throws IOException {
         Workbooks.send(download, workbook -> {
             XlsxSheet sheet = new XlsxSheet(workbook.newWorksheet(name), zone, headings);
             writeRows(sheet::add);

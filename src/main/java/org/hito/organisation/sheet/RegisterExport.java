@@ -17,6 +17,7 @@ import org.hito.organisation.register.OrganisationFilter;
 import org.hito.organisation.register.Organisations;
 import org.hito.platform.PageLimit;
 import org.hito.platform.PageOf;
+import org.hito.platform.Rendering;
 import org.hito.platform.web.Csv;
 import org.hito.platform.web.Workbooks;
 import org.hito.platform.web.XlsxText;
@@ -48,17 +49,17 @@ public class RegisterExport {
     }
 
     /** Writes all organisations that match the filter and that the user may see. */
-    public void write(SheetFormat format, OrganisationFilter filter, Locale locale, Workbooks.Download to)
+    public void write(SheetFormat format, OrganisationFilter filter, Locale locale, Rendering.Download to)
             throws IOException {
         write(format, locale, to, filter);
     }
 
     /** Writes the template with the recognised columns. A workbook also lists the allowed values. */
-    public void template(SheetFormat format, Locale locale, Workbooks.Download to) throws IOException {
+    public void template(SheetFormat format, Locale locale, Rendering.Download to) throws IOException {
         write(format, locale, to, null);
     }
 
-    private void write(SheetFormat format, Locale locale, Workbooks.Download to, @Nullable OrganisationFilter filter)
+    private void write(SheetFormat format, Locale locale, Rendering.Download to, @Nullable OrganisationFilter filter)
             throws IOException {
         if (format == SheetFormat.CSV) {
             Writer out = new OutputStreamWriter(to.start(), StandardCharsets.UTF_8);

@@ -3,8 +3,6 @@ package org.hito.platform.web;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import org.dhatim.fastexcel.Workbook;
 import org.hito.platform.Rendering;
 
@@ -16,26 +14,15 @@ public final class Workbooks {
         void addTo(Workbook workbook) throws IOException;
     }
 
-    /** Starts a download. Until then, a failure can still be answered with an error page. */
-    public interface Download {
-        OutputStream start() throws IOException;
-    }
-
     private Workbooks() {}
 
     public static byte[] bytes(Content content) {
         return write(new ByteArrayOutputStream(), content).toByteArray();
     }
 
-    /** For a workbook of any size. It goes through a temporary file, and the download starts when that is complete. */
-    public static void send(Download download, Content content) throws IOException {
-        Path file = Files.createTempFile("hito-workbook", ".xlsx");
-        try (OutputStream out = Files.newOutputStream(file)) {
-            write(out, content);
-            Files.copy(file, download.start());
-        } finally {
-            Files.delete(file);
-        }
+    /** For a workbook of any size. */
+    public static void send(Rendering.Download download, Content content) throws IOException {
+        Rendering.send(download, out -> write(out, content));
     }
 
     private static <T extends OutputStream> T write(T out, Content content) {
