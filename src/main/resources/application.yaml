@@ -5,8 +5,6 @@ hito:
   # addresses of trusted reverse proxies; forwarded headers from any other address are ignored
   proxies: 127.0.0.0/8, ::1/128
   community: Comunidad Cluster
-  mail:
-    public-url: http://localhost:${server.port:8080}${server.servlet.context-path:}
 
 spring:
   application:

@@ -1,11 +1,8 @@
 package org.hito.notification;
 
-import org.hito.identity.DemoProfile;
 import org.hito.platform.web.PublicUrl;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.springframework.boot.context.properties.bind.Binder;
-import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
 import org.springframework.core.env.Environment;
 import org.springframework.stereotype.Component;
 
@@ -24,14 +21,9 @@ public class MailLinks {
     private final boolean addressMissing;
     private final String base;
 
-    MailLinks(Environment environment, DemoProfile demo, NotificationSettings settings) {
-        // This binder resolves no placeholders, which tells Hito's default from an operator's "localhost".
-        String written = new Binder(ConfigurationPropertySources.get(environment))
-                .bind(PublicUrl.SETTING, String.class)
-                .orElse("");
-        boolean unset = settings.publicUrl().isBlank() || written.startsWith("http://localhost:${server.port:8080}");
-        this.addressMissing = unset && !demo.on() && environment.containsProperty("spring.mail.host");
-        this.base = addressMissing ? PLACEHOLDER : settings.publicUrl();
+    MailLinks(Environment environment, PublicUrl publicUrl) {
+        this.addressMissing = !publicUrl.isKnown() && environment.containsProperty("spring.mail.host");
+        this.base = addressMissing ? PLACEHOLDER : publicUrl.of("");
         if (addressMissing) {
             LOG.warn("Mail waits until {} is set to the address at which people reach Hito", PublicUrl.SETTING);
         }

@@ -15,6 +15,7 @@ import org.hito.identity.People;
 import org.hito.identity.PersonView;
 import org.hito.platform.Cursor;
 import org.hito.platform.PageOf;
+import org.hito.platform.web.PublicUrl;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -28,6 +29,7 @@ public class MailQueueMonitor implements MeterBinder {
     private final MailTable mails;
     private final People people;
     private final NotificationSettings settings;
+    private final PublicUrl publicUrl;
     private final @Nullable MailTransport transport;
     private final Clock clock;
 
@@ -36,12 +38,14 @@ public class MailQueueMonitor implements MeterBinder {
             MailTable mails,
             People people,
             NotificationSettings settings,
+            PublicUrl publicUrl,
             ObjectProvider<MailTransport> transport,
             Clock clock) {
         this.jdbc = jdbc;
         this.mails = mails;
         this.people = people;
         this.settings = settings;
+        this.publicUrl = publicUrl;
         this.transport = transport.getIfAvailable();
         this.clock = clock;
     }
@@ -110,7 +114,7 @@ public class MailQueueMonitor implements MeterBinder {
                 .query((row, n) -> new MailQueueStatus(
                         transport == null ? null : transport.name(),
                         settings.from(),
-                        settings.publicUrl(),
+                        publicUrl.of(""),
                         row.getInt("waiting"),
                         row.getInt("refused"),
                         row.getInt("sent"),

@@ -2,11 +2,12 @@ package org.hito.notification;
 
 import java.time.Duration;
 import java.time.LocalTime;
+import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /**
- * @param publicUrl the start of every link in a mail, with the path prefix and without a final slash. Until it is set, mail waits, except in the demonstration
+ * @param publicUrl the address at which people reach Hito, with the path prefix. Until it is set, mail waits, except in the demonstration
  * @param from the sender, as {@code address} or {@code Name <address>}; the default name is the community's
  * @param dailyAt when reminders and the daily mail go out on working days, in the community's time zone
  * @param closingDays how many working days before a vote ends its members are reminded
@@ -16,7 +17,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  */
 @ConfigurationProperties("hito.mail")
 public record NotificationSettings(
-        @DefaultValue("http://localhost:8080") String publicUrl,
+        @Nullable String publicUrl,
         @DefaultValue("hito@localhost") String from,
         @DefaultValue("07:00") LocalTime dailyAt,
         @DefaultValue("1") int closingDays,

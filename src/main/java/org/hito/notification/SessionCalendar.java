@@ -7,6 +7,7 @@ import org.hito.council.body.Bodies;
 import org.hito.council.session.AgendaStatus;
 import org.hito.council.session.Session;
 import org.hito.council.session.SessionStatus;
+import org.hito.platform.web.PublicUrl;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
@@ -17,12 +18,15 @@ public class SessionCalendar {
 
     private final Bodies bodies;
     private final NotificationSettings settings;
+    private final PublicUrl publicUrl;
     private final MessageSource texts;
     private final Clock clock;
 
-    SessionCalendar(Bodies bodies, NotificationSettings settings, MessageSource texts, Clock clock) {
+    SessionCalendar(
+            Bodies bodies, NotificationSettings settings, PublicUrl publicUrl, MessageSource texts, Clock clock) {
         this.bodies = bodies;
         this.settings = settings;
+        this.publicUrl = publicUrl;
         this.texts = texts;
         this.clock = clock;
     }
@@ -45,7 +49,7 @@ public class SessionCalendar {
                 session.planned(),
                 session.plannedEnd(),
                 clock.instant(),
-                settings.publicUrl() + path(session),
+                publicUrl.forResponse(path(session)),
                 cancelled,
                 new CalendarEntry.Party(body, settings.address()));
     }

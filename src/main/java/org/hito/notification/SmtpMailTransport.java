@@ -22,6 +22,7 @@ import org.hito.notification.smtp.SendFailed;
 import org.hito.notification.smtp.SmtpSender;
 import org.hito.platform.CommunityProfile;
 import org.hito.platform.WordSymbols;
+import org.hito.platform.web.PublicUrl;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.stereotype.Component;
@@ -35,17 +36,20 @@ class SmtpMailTransport implements MailTransport {
 
     private final SmtpSender sender;
     private final NotificationSettings settings;
+    private final PublicUrl publicUrl;
     private final CommunityProfile community;
     private final String name;
 
     SmtpMailTransport(
             SmtpSender sender,
             NotificationSettings settings,
+            PublicUrl publicUrl,
             CommunityProfile community,
             @Value("${spring.mail.host}") String host,
             @Value("${spring.mail.port:25}") String port) {
         this.sender = sender;
         this.settings = settings;
+        this.publicUrl = publicUrl;
         this.community = community;
         this.name = host + ":" + port;
     }
@@ -105,7 +109,7 @@ class SmtpMailTransport implements MailTransport {
         message.setHeader("Content-Language", mail.language());
         message.setHeader("Auto-Submitted", "auto-generated");
         if (mail.person() != null) {
-            message.setHeader("List-Unsubscribe", "<" + settings.publicUrl() + "/me/notifications>");
+            message.setHeader("List-Unsubscribe", "<" + publicUrl.of("/me/notifications") + ">");
         }
         message.setContent(content(mail, attachments));
         message.saveChanges();
@@ -165,7 +169,7 @@ class SmtpMailTransport implements MailTransport {
 
     private MimeBodyPart text(String text, String type) throws MessagingException {
         MimeBodyPart part = new MimeBodyPart();
-        part.setText(WordSymbols.toStandard(text.replace(MailLinks.PLACEHOLDER, settings.publicUrl())), UTF_8, type);
+        part.setText(WordSymbols.toStandard(text.replace(MailLinks.PLACEHOLDER, publicUrl.of(""))), UTF_8, type);
         return part;
     }
 }

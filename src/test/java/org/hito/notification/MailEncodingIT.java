@@ -22,10 +22,12 @@ import org.hito.notification.smtp.SendFailed;
 import org.hito.notification.smtp.Senders;
 import org.hito.notification.smtp.SmtpSender;
 import org.hito.platform.CommunityProfile;
+import org.hito.platform.web.PublicUrl;
 import org.hito.testing.AtDepth;
 import org.hito.testing.ChildJvm;
 import org.hito.testing.Depth;
 import org.junit.jupiter.api.Test;
+import org.springframework.mock.env.MockEnvironment;
 
 /** Every part of a mail keeps its accents, whatever the default charset of the JVM is. */
 @AtDepth(Depth.CI)
@@ -99,7 +101,13 @@ class MailEncodingIT {
                 null);
         NotificationSettings settings =
                 new NotificationSettings(url, from, LocalTime.NOON, 1, Duration.ZERO, false, Duration.ZERO);
-        new SmtpMailTransport(sender, settings, new CommunityProfile("Comunidad", ZoneOffset.UTC), "", "")
+        new SmtpMailTransport(
+                        sender,
+                        settings,
+                        new PublicUrl(new MockEnvironment()),
+                        new CommunityProfile("Comunidad", ZoneOffset.UTC),
+                        "",
+                        "")
                 .send(mail, new Addressee(id, party.name(), party.address()), List.of());
     }
 

@@ -8,14 +8,14 @@ import jakarta.mail.internet.MimeMessage;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
-import java.time.LocalTime;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import org.hito.identity.AccountMail;
 import org.hito.identity.Addressee;
-import org.hito.identity.DemoProfile;
+import org.hito.integration.event.CloudEvents;
+import org.hito.integration.event.Event;
 import org.hito.notification.smtp.ScriptedSmtp;
 import org.hito.notification.smtp.SmtpSender;
 import org.hito.platform.CommunityProfile;
@@ -36,7 +36,7 @@ import org.springframework.test.web.servlet.MockMvc;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /** An installation with a mail server but no public address sends no links to {@code localhost}. */
-@HitoTest(properties = "spring.mail.host=127.0.0.1")
+@HitoTest(properties = {"spring.mail.host=127.0.0.1", "hito.mail.public-url="})
 @OwnContext("has an SMTP server and no public address")
 @AtDepth(Depth.CI)
 class MailWithoutPublicUrlIT {
@@ -62,7 +62,7 @@ class MailWithoutPublicUrlIT {
     CommunityProfile community;
 
     @Autowired
-    DemoProfile demo;
+    NotificationSettings settings;
 
     @Autowired
     TransactionTemplate transaction;
@@ -95,7 +95,7 @@ class MailWithoutPublicUrlIT {
         assertThat(server.messages()).isEmpty();
         Mail waiting = mails.page(ana, Mail.State.WAITING, null, 1).getFirst();
 
-        new SmtpMailTransport(sender, settings("https://hito.example"), community, "", "")
+        new SmtpMailTransport(sender, settings, new PublicUrl(configured("https://hito.example")), community, "", "")
                 .send(waiting, new Addressee(ana, "Ana", "ana@test.example"), List.of());
 
         byte[] raw = server.messages().getFirst().getBytes(StandardCharsets.UTF_8);
@@ -116,18 +116,33 @@ class MailWithoutPublicUrlIT {
 
     @Test
     void anExplicitLocalhostIsRespected() {
-        MockEnvironment environment = new MockEnvironment()
-                .withProperty("spring.mail.host", "127.0.0.1")
-                .withProperty(PublicUrl.SETTING, PublicUrl.DEFAULT);
-
-        MailLinks links = new MailLinks(environment, demo, settings(PublicUrl.DEFAULT));
+        MockEnvironment environment = configured("http://localhost:8080");
+        MailLinks links = new MailLinks(environment, new PublicUrl(environment));
 
         assertThat(links.isAddressMissing()).isFalse();
         assertThat(links.of("/")).isEqualTo("http://localhost:8080/");
     }
 
-    private static NotificationSettings settings(String url) {
-        return new NotificationSettings(
-                url, "hito@test.example", LocalTime.NOON, 1, Duration.ZERO, false, Duration.ZERO);
+    @Test
+    void aResponseLinksToTheAddressThatItsReaderUsed() {
+        UUID director = fixture.council(1).director();
+
+        assertThat(Answer.of(
+                        mvc, 200, get("https://hito.example:8443/api/tables").with(as.person(director))))
+                .contains("https://hito.example:8443/api/tables/")
+                .doesNotContain("localhost");
+    }
+
+    @Test
+    void anEventHasOnlyPaths(@Autowired CloudEvents events) {
+        Event event = new Event(1, UUID.randomUUID(), "hito.test", Instant.EPOCH, Map.of(), "/projects/1");
+
+        assertThat(events.json(event)).contains("\"url\":\"/projects/1\"").doesNotContain("localhost");
+    }
+
+    private static MockEnvironment configured(String url) {
+        return new MockEnvironment()
+                .withProperty("spring.mail.host", "127.0.0.1")
+                .withProperty(PublicUrl.SETTING, url);
     }
 }

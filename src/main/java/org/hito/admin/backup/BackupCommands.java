@@ -88,7 +88,7 @@ public final class BackupCommands {
                 HikariDataSource source = RestoreBackup.source(database.owned())) {
             AdministratorReset.Reset reset = new AdministratorReset(ConfiguredDatabase.data(environment), source)
                     .reset(username, System.getProperty("user.name", ""));
-            String link = new PublicUrl(environment.getProperty(PublicUrl.SETTING, PublicUrl.DEFAULT)).of(reset.path());
+            String link = new PublicUrl(environment).of(reset.path());
             return "Open this link within %d minutes to choose a new password. It works once.%n%s%nPasskeys removed: %d. Administrators and auditors will see this reset."
                     .formatted(AdministratorReset.LIFETIME.toMinutes(), link, reset.removedPasskeys());
         }

@@ -34,7 +34,7 @@ import org.springframework.web.util.UriUtils;
 import org.thymeleaf.ITemplateEngine;
 import org.thymeleaf.context.Context;
 
-/** Streams an assessment as a ZIP: an index, the questionnaire, and a folder for each item with its records and their files. */
+/** Writes an assessment as a ZIP: an index, the questionnaire, and a folder for each item with its records and their files. */
 @Component
 public class EvidenceFolder {
 
@@ -75,7 +75,6 @@ public class EvidenceFolder {
         this.publicUrl = publicUrl;
     }
 
-    /** After a failure the ZIP is left unfinished, so that it cannot pass for a complete one. */
     public void write(Assessor.Selection selection, OutputStream out) throws IOException {
         ZipOutputStream zip = new ZipOutputStream(StreamUtils.nonClosing(out));
         String scheme = selection.questionnaire().id();
@@ -96,7 +95,7 @@ public class EvidenceFolder {
                 "files",
                 files,
                 "site",
-                publicUrl.of(""));
+                publicUrl.forResponse(""));
         putText(
                 zip,
                 "index.html",

@@ -21,14 +21,14 @@ class PackPrinter {
 
     private final PdfPrinter printer;
     private final CommunityProfile community;
-    private final String publicUrl;
+    private final PublicUrl publicUrl;
     private final ApplicationContext context;
 
     PackPrinter(PdfPrinter printer, CommunityProfile community, PublicUrl publicUrl, ApplicationContext context) {
         this.context = context;
         this.printer = printer;
         this.community = community;
-        this.publicUrl = publicUrl.of("");
+        this.publicUrl = publicUrl;
     }
 
     /** Dated by the invitation, so that the printer's cache serves all members who get the same page. */
@@ -44,7 +44,7 @@ class PackPrinter {
                 "shown",
                 view,
                 "base",
-                publicUrl,
+                publicUrl.forResponse(""),
                 "community",
                 community.place(),
                 // The fragments shared with web pages call beans such as @moments.

@@ -30,17 +30,22 @@ public class CloudEvents {
 
     public String json(Event event) {
         Map<String, String> data = new TreeMap<>(event.ids());
-        data.put("url", url.of(event.path()));
-        data.put("apiUrl", url.of("/api" + event.path()));
+        data.put("url", link(event.path()));
+        data.put("apiUrl", link("/api" + event.path()));
         byte[] bytes = format.obtain()
                 .serialize(CloudEventBuilder.v1()
                         .withId(event.id().toString())
-                        .withSource(URI.create(url.of("/")))
+                        .withSource(URI.create(link("/")))
                         .withType(event.type())
                         .withSubject(event.path())
                         .withTime(event.at().atOffset(ZoneOffset.UTC))
                         .withData(MediaType.APPLICATION_JSON_VALUE, json.writeValueAsBytes(data))
                         .build());
         return new String(bytes, StandardCharsets.UTF_8);
+    }
+
+    /** Only the path while the address is unknown, so that a poller and a webhook get the same event. */
+    private String link(String path) {
+        return url.isKnown() ? url.of(path) : path;
     }
 }

@@ -39,7 +39,7 @@ public class LiveTableCatalogue {
 
     /** The address under which Power Query stores one credential for all tables. */
     public String baseUrl() {
-        return publicUrl.of("/api/tables");
+        return publicUrl.forResponse("/api/tables");
     }
 
     private TableDescription describe(LiveTable table) {

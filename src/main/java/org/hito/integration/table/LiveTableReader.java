@@ -224,9 +224,10 @@ public class LiveTableReader {
                 .flatMap(it -> Stream.concat(
                         Stream.ofNullable(it.path()), it.subject().stream().map(UUID::toString)))
                 .collect(Collectors.toSet());
+        String site = publicUrl.forResponse("");
         for (Map<String, @Nullable Object> row : rows) {
             String path = String.valueOf(row.get(URL));
-            row.put(URL, publicUrl.of(path));
+            row.put(URL, site + path);
             row.put(
                     WARNING,
                     changed.contains(path) || changed.contains(RowBatch.id(row)) ? differences.warning() : null);

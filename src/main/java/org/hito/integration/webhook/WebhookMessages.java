@@ -89,11 +89,13 @@ class WebhookMessages {
                         .addObject()
                         .put("type", "TextRun")
                         .put("text", name));
-        card.putArray("actions")
-                .addObject()
-                .put("type", "Action.OpenUrl")
-                .put("title", messageFormatter.format("webhooks.teams.open", Map.of()))
-                .put("url", url.of(event.path()));
+        if (url.isKnown()) {
+            card.putArray("actions")
+                    .addObject()
+                    .put("type", "Action.OpenUrl")
+                    .put("title", messageFormatter.format("webhooks.teams.open", Map.of()))
+                    .put("url", url.of(event.path()));
+        }
         return json.writeValueAsString(message);
     }
 

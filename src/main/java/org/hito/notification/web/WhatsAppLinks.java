@@ -3,9 +3,9 @@ package org.hito.notification.web;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.UUID;
-import org.hito.notification.NotificationSettings;
 import org.hito.notification.SessionCalendar;
 import org.hito.platform.web.DateFormatter;
+import org.hito.platform.web.PublicUrl;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
@@ -18,12 +18,12 @@ import org.springframework.web.util.UriUtils;
 @Component
 public class WhatsAppLinks {
 
-    private final NotificationSettings settings;
+    private final PublicUrl publicUrl;
     private final MessageSource messages;
     private final DateFormatter dateFormatter;
 
-    WhatsAppLinks(NotificationSettings settings, MessageSource messages, DateFormatter dateFormatter) {
-        this.settings = settings;
+    WhatsAppLinks(PublicUrl publicUrl, MessageSource messages, DateFormatter dateFormatter) {
+        this.publicUrl = publicUrl;
         this.messages = messages;
         this.dateFormatter = dateFormatter;
     }
@@ -39,7 +39,7 @@ public class WhatsAppLinks {
     private String link(String key, Instant when, String path) {
         String text = messages.getMessage(
                 key,
-                new Object[] {settings.publicUrl() + path, dateFormatter.moment(when)},
+                new Object[] {publicUrl.forResponse(path), dateFormatter.moment(when)},
                 LocaleContextHolder.getLocale());
         return "https://wa.me/?text=" + UriUtils.encode(text, StandardCharsets.UTF_8);
     }

@@ -1,23 +1,44 @@
 package org.hito.platform.web;
 
-import org.springframework.beans.factory.annotation.Value;
+import org.springframework.core.env.Environment;
 import org.springframework.stereotype.Component;
+import org.springframework.web.context.request.RequestContextHolder;
+import org.springframework.web.servlet.support.ServletUriComponentsBuilder;
 
-/** Builds absolute links for other systems, from the same address as the links in mails. */
+/** The address at which people reach Hito. A real installation does not know it until {@value #SETTING} is set. */
 @Component
 public class PublicUrl {
 
     public static final String SETTING = "hito.mail.public-url";
-    public static final String DEFAULT = "http://localhost:8080";
 
+    private static final String DEFAULT = "http://localhost:${server.port:8080}${server.servlet.context-path:}";
+
+    private final boolean known;
     private final String base;
 
-    public PublicUrl(@Value("${" + SETTING + ":" + DEFAULT + "}") String base) {
-        this.base = base.strip().replaceFirst("/+$", "");
+    public PublicUrl(Environment environment) {
+        String configured = environment.getProperty(SETTING, "").strip();
+        this.known = !configured.isEmpty() || environment.matchesProfiles("demo");
+        this.base =
+                (configured.isEmpty() ? environment.resolvePlaceholders(DEFAULT) : configured).replaceFirst("/+$", "");
     }
 
-    /** The absolute address of a path that begins with a slash. */
+    public boolean isKnown() {
+        return known;
+    }
+
+    /** The absolute address of a path that begins with a slash. Unless it is known, it works only on the server itself. */
     public String of(String path) {
         return base + path;
+    }
+
+    /**
+     * For the response to the current request, whose reader knows best how she reached Hito. Never mail or store the result,
+     * because a request can claim any host.
+     */
+    public String forResponse(String path) {
+        return known || RequestContextHolder.getRequestAttributes() == null
+                ? of(path)
+                : ServletUriComponentsBuilder.fromCurrentContextPath().toUriString() + path;
     }
 }
