@@ -28,8 +28,7 @@ public final class Region {
 
     private static final Pattern LIST_MARK = Pattern.compile("^([-*•·]|\\d{1,3}[.)]?\\s)\\s*");
 
-    /** The number of a spreadsheet's row is not the code of a department. */
-    private static final Pattern ROW_NUMBER = Pattern.compile("(?m)^\\d{1,3}\\t(?=.*\\p{L})");
+    private static final Pattern CELL = Pattern.compile("[\\s\\u00a0]*[\\t;][\\s\\u00a0]*");
 
     /** A department must be called one, because Caldas, Bolívar and Sucre are towns too. */
     private static final Pattern DEPARTMENT = Pattern.compile("(?i)(departamento|depto|dpto)\\b");
@@ -48,13 +47,13 @@ public final class Region {
     /** Reads names and codes as people paste them: one on each line, from spreadsheet cells, or in a sentence with commas. */
     public static Region parse(String text) {
         Map<String, String> names = new LinkedHashMap<>();
-        Stream.of(ROW_NUMBER.matcher(text).replaceAll("").split("[\\r\\n\\t;]+"))
-                .flatMap(Region::splitSentence)
+        text.lines()
+                .flatMap(Region::places)
                 .map(it -> LIST_MARK
                         .matcher(it.replaceAll("[\\s\\u00a0\\p{Cntrl}]+", " ").strip())
                         .replaceFirst(""))
                 .filter(it -> it.chars().anyMatch(Character::isLetterOrDigit))
-                .map(Region::named)
+                .map(Municipalities::name)
                 .forEach(it -> names.putIfAbsent(key(it), it));
         return new Region(names);
     }
@@ -82,18 +81,50 @@ public final class Region {
         return region;
     }
 
-    private static String named(String line) {
-        String department = line.matches("\\d{1,2}") ? "%02d".formatted(Integer.parseInt(line)) : "";
-        String name = Municipalities.official(department);
+    /** A department's code counts only alone on its line. Beside a town, a number is usually that of a row, or a count. */
+    private static Stream<String> places(String line) {
+        List<String> cells =
+                CELL.splitAsStream(line.strip()).filter(it -> !it.isEmpty()).toList();
+        if (cells.size() == 1 && cells.getFirst().matches("\\d{1,2}")) {
+            return Stream.of(withCode(cells.getFirst()));
+        }
+        List<String> names = cells.stream()
+                .filter(it -> it.chars().anyMatch(Character::isLetter))
+                .toList();
+        String together = String.join(", ", names);
+        if (isTownWithDepartment(together)) {
+            return Stream.of(together);
+        }
+        boolean namedRow = line.contains("\t") && !names.isEmpty();
+        return cells.stream()
+                .filter(it -> names.contains(it) || (namedRow ? isCodeOf(it, names) : it.length() > 3))
+                .flatMap(Region::splitSentence);
+    }
+
+    private static boolean isCodeOf(String number, List<String> names) {
+        return names.stream()
+                .anyMatch(it -> !Collections.disjoint(Municipalities.codes(it), Municipalities.codes(number)));
+    }
+
+    private static boolean isTownWithDepartment(String text) {
+        return !Municipalities.codes(text).isEmpty()
+                && COMMA.splitAsStream(text)
+                        .anyMatch(it -> Municipalities.departmentNamed(it).isPresent());
+    }
+
+    private static String withCode(String department) {
+        String name = Municipalities.official("%02d".formatted(Integer.parseInt(department)));
         if (name.isEmpty()) {
-            return Municipalities.name(line);
+            return department;
         }
         return Municipalities.departmentNamed(name).isPresent() ? "Departamento de " + name : name;
     }
 
-    private static Stream<String> splitSentence(String line) {
-        String[] parts = COMMA.split(line);
-        return parts.length > 1 ? Stream.of(parts).flatMap(it -> Stream.of(it.split(" (y|e|and) "))) : Stream.of(line);
+    private static Stream<String> splitSentence(String cell) {
+        String[] parts = COMMA.split(cell);
+        return parts.length > 1 && !isTownWithDepartment(cell)
+                ? Stream.of(parts).flatMap(it -> Stream.of(it.split(" (y|e|and) ")))
+                : Stream.of(cell);
     }
 
     private static String key(String municipality) {

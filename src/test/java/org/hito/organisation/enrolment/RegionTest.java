@@ -29,6 +29,10 @@ class RegionTest {
                 "Manizales; Villamaría; Chinchiná;",
                 "17001\tManizales\n17873\tVillamaría\n17174\tChinchiná",
                 "5\tManizales\n8\tVillamaría\n17\tChinchiná",
+                "Manizales\t25\nVillamaría\t5001\nChinchiná\t13",
+                "Manizales;17\n17873\t17\tVillamaría\n17174\t5",
+                "Manizales, Caldas\nVillamaría\tCaldas\nChinchiná, Caldas, Colombia",
+                "Manizales, Caldas; Villamaría, Caldas; Chinchiná",
                 "17001\n17.873\n17174 - CHINCHINA",
                 "1. Manizales\n2) Villamaría\n•\u00a0Chinchiná"
             })
@@ -40,6 +44,16 @@ class RegionTest {
                 .filteredOn(region::contains)
                 .containsExactly("manizales", "VILLAMARÍA", "Chinchina");
         assertThat(Region.parse(region.text()).text()).isEqualTo(region.text());
+    }
+
+    @Test
+    void aDepartmentAfterItsTownIsNoSecondTown() {
+        assertThat(List.of("Sincelejo", "Sucre (Sucre)"))
+                .filteredOn(validated("Sincelejo, Sucre")::contains)
+                .containsExactly("Sincelejo");
+        assertThat(validated("Sincelejo, Sucre, Corozal").contains("Sucre (Sucre)"))
+                .isTrue();
+        assertThatThrownBy(() -> validated("Bogotá, 25")).isInstanceOf(BadInput.class);
     }
 
     @Test
