@@ -10,11 +10,14 @@ import org.jspecify.annotations.Nullable;
 /** Sends account mails that contain a secret link. Implemented by the module that sends mail. */
 public interface AccountMail {
 
-    /** Whether this instance sends mail. If not, the link must be handed over manually. */
+    /** Whether this instance can send a link now. If not, the link must be handed over manually. */
     boolean enabled();
 
     /** For each of these people whose account mail was rejected by the mail server: when the latest such mail was written. */
     Map<UUID, Instant> rejected(Collection<UUID> people);
+
+    /** Deletes the person's account mails that have not left, because their links no longer work. */
+    void discardUnsent(UUID person);
 
     /**
      * Queues a mail in the caller's transaction.

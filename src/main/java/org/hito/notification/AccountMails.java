@@ -39,13 +39,14 @@ class AccountMails implements AccountMail {
             NotificationPreferences notificationPreferences,
             People people,
             Clock clock,
-            ObjectProvider<MailTransport> transport) {
+            ObjectProvider<MailTransport> transport,
+            MailLinks links) {
         this.mails = mails;
         this.mailRenderer = mailRenderer;
         this.notificationPreferences = notificationPreferences;
         this.people = people;
         this.clock = clock;
-        this.somewhere = transport.getIfAvailable() != null;
+        this.somewhere = transport.getIfAvailable() != null && !links.isAddressMissing();
     }
 
     @Override
@@ -58,10 +59,19 @@ class AccountMails implements AccountMail {
         return mails.rejectedAccountMails(ids);
     }
 
-    /** Their links no longer work, so they must not be sent to the new address. */
+    @Override
+    public void discardUnsent(UUID person) {
+        mails.deleteUnsentAccountMails(person);
+    }
+
     @EventListener
     void on(PeopleRegister.AddressChanged changed) {
-        mails.deleteUnsentAccountMails(changed.person());
+        discardUnsent(changed.person());
+    }
+
+    @EventListener
+    void on(PeopleRegister.AccessClosed closed) {
+        discardUnsent(closed.person());
     }
 
     @Override

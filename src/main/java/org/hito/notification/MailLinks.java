@@ -3,7 +3,6 @@ package org.hito.notification;
 import org.hito.platform.web.PublicUrl;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.springframework.core.env.Environment;
 import org.springframework.stereotype.Component;
 
 /**
@@ -21,8 +20,8 @@ public class MailLinks {
     private final boolean addressMissing;
     private final String base;
 
-    MailLinks(Environment environment, PublicUrl publicUrl) {
-        this.addressMissing = !publicUrl.isKnown() && environment.containsProperty("spring.mail.host");
+    MailLinks(PublicUrl publicUrl) {
+        this.addressMissing = publicUrl.mailWaits();
         this.base = addressMissing ? PLACEHOLDER : publicUrl.of("");
         if (addressMissing) {
             LOG.warn("Mail waits until {} is set to the address at which people reach Hito", PublicUrl.SETTING);

@@ -12,7 +12,7 @@ import org.hito.workflow.task.pending.PendingAction;
 import org.hito.workflow.task.pending.PendingActions;
 import org.springframework.stereotype.Component;
 
-/** Warns administrators on their start page about mails that were refused, keep failing or cannot leave. */
+/** Warns administrators on their start page about mails that were refused or keep failing. */
 @Component
 class UndeliveredMails implements PendingActions {
 
@@ -24,13 +24,13 @@ class UndeliveredMails implements PendingActions {
 
     private final MailTable mails;
     private final People people;
-    private final MailLinks links;
+
     private final Clock clock;
 
-    UndeliveredMails(MailTable mails, People people, MailLinks links, Clock clock) {
+    UndeliveredMails(MailTable mails, People people, Clock clock) {
         this.mails = mails;
         this.people = people;
-        this.links = links;
+
         this.clock = clock;
     }
 
@@ -42,9 +42,6 @@ class UndeliveredMails implements PendingActions {
         Instant now = clock.instant();
         MailTable.Undelivered count = mails.undelivered(now.minus(REFUSED_SHOWN_FOR), now.minus(DELAYED_AFTER));
         List<PendingAction> warnings = new ArrayList<>();
-        if (links.isAddressMissing()) {
-            warnings.add(new PendingAction("notification.queue.no-public-url", Map.of(), "/mail-queue"));
-        }
         if (count.delayed() > 0) {
             warnings.add(warning("notification.queue.delayed", count.delayed(), Mail.State.WAITING));
         }

@@ -20,6 +20,7 @@
             "identity :: account",
             "identity :: community",
             "identity :: erasure",
+            "identity :: person",
             "identity :: token",
             "initiative",
             "initiative :: team",

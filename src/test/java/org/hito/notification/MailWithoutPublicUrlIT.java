@@ -90,6 +90,7 @@ class MailWithoutPublicUrlIT {
         transaction.executeWithoutResult(
                 _ -> accountMail.write(ana, null, "notification.test.mail", Map.of(), "/welcome"));
 
+        assertThat(accountMail.enabled()).isFalse();
         mailJob.run();
 
         assertThat(server.messages()).isEmpty();
@@ -109,7 +110,7 @@ class MailWithoutPublicUrlIT {
 
     @Test
     void theAdministratorIsTold() {
-        for (String page : List.of("/", "/mail-queue")) {
+        for (String page : List.of("/", "/mail-queue", "/setup-warnings")) {
             assertThat(Answer.of(mvc, 200, get(page).with(as.visitor("admin")))).contains(PublicUrl.SETTING);
         }
     }
@@ -117,7 +118,7 @@ class MailWithoutPublicUrlIT {
     @Test
     void anExplicitLocalhostIsRespected() {
         MockEnvironment environment = configured("http://localhost:8080");
-        MailLinks links = new MailLinks(environment, new PublicUrl(environment));
+        MailLinks links = new MailLinks(new PublicUrl(environment));
 
         assertThat(links.isAddressMissing()).isFalse();
         assertThat(links.of("/")).isEqualTo("http://localhost:8080/");

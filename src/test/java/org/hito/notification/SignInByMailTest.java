@@ -19,6 +19,7 @@ import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.hito.audit.RecordCheck;
 import org.hito.council.minutes.MinutesFixture;
 import org.hito.identity.AccountMail;
@@ -222,6 +223,25 @@ class SignInByMailTest {
         records.on("/people/" + person);
         transaction.executeWithoutResult(_ -> accountMail.write(person, null, "notification.test.mail", Map.of(), "/"));
         assertThat(mails(person)).hasSize(1);
+    }
+
+    @Test
+    void aRevokedInvitationIsNotMailed() {
+        Api api = new Api(mvc, as);
+        UUID admin = community.person("admin", "ADMINISTRATOR");
+        List<UUID> invited = Stream.generate(
+                        () -> Map.of("displayName", "Eva Paz", "email", "eva" + System.nanoTime() + "@camara.example"))
+                .limit(2)
+                .map(it -> UUID.fromString(api.call(201, admin, "POST /api/invitations", it)
+                        .get("person")
+                        .asString()))
+                .toList();
+
+        api.call(201, admin, "POST /api/invitations/" + invited.get(0) + "/again", Map.of());
+        api.call(200, admin, "PATCH /api/people/" + invited.get(1), Map.of("enabled", false));
+        api.call(200, admin, "PATCH /api/people/" + invited.get(1), Map.of("enabled", true));
+
+        assertThat(invited).map(it -> mails(it).size()).containsExactly(1, 0);
     }
 
     @Test

@@ -114,6 +114,16 @@ public class Backups implements BackupMonitor {
         return Optional.ofNullable(status.at()).map(at -> new LatestBackup(at, status.megabytes(), status.late()));
     }
 
+    /** The stored backups that were found unreadable. */
+    public List<Path> damaged() {
+        return readable.entrySet().stream()
+                .filter(it -> !it.getValue())
+                .map(it -> it.getKey().file())
+                .filter(Files::exists)
+                .sorted()
+                .toList();
+    }
+
     BackupStatus currentStatus() {
         var all = backupFolder.all().stream()
                 .filter(it -> readable.getOrDefault(it, true))

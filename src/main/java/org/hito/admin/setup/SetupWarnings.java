@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import org.hito.admin.backup.Backups;
 import org.hito.audit.MessageHold;
 import org.hito.audit.copy.CheckpointCopies;
 import org.hito.identity.People;
@@ -11,6 +12,7 @@ import org.hito.identity.Role;
 import org.hito.identity.provider.RoleRuleProblems;
 import org.hito.platform.startup.UnknownSettings;
 import org.hito.platform.web.MessageFormatter;
+import org.hito.platform.web.PublicUrl;
 import org.hito.workflow.engine.RegionProblems;
 import org.hito.workflow.task.pending.PendingAction;
 import org.hito.workflow.task.pending.PendingActions;
@@ -36,6 +38,8 @@ public class SetupWarnings implements PendingActions {
     private final MessageSource messages;
     private final RegionProblems regionProblems;
     private final MessageHold hold;
+    private final Backups backups;
+    private final PublicUrl publicUrl;
     private final ProxySetupCheck proxyCheck;
 
     SetupWarnings(
@@ -48,6 +52,8 @@ public class SetupWarnings implements PendingActions {
             MessageSource messages,
             RegionProblems regionProblems,
             MessageHold hold,
+            Backups backups,
+            PublicUrl publicUrl,
             ProxySetupCheck proxyCheck) {
         this.unknown = unknown;
         this.backupSetupCheck = backupSetupCheck;
@@ -58,6 +64,8 @@ public class SetupWarnings implements PendingActions {
         this.messages = messages;
         this.regionProblems = regionProblems;
         this.hold = hold;
+        this.backups = backups;
+        this.publicUrl = publicUrl;
         this.proxyCheck = proxyCheck;
     }
 
@@ -105,6 +113,10 @@ public class SetupWarnings implements PendingActions {
         if (hold.isActive()) {
             all.add(new Warning("messages-held"));
         }
+        if (publicUrl.mailWaits()) {
+            all.add(new Warning("no-public-url"));
+        }
+        backups.damaged().forEach(it -> all.add(new Warning("damaged-backup", Map.of("file", it.toString()))));
         unknown.all()
                 .forEach(it ->
                         all.add(new Warning("unknown-setting", Map.of("setting", it.name(), "nearest", it.nearest()))));

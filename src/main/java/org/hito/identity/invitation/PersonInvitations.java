@@ -169,6 +169,7 @@ public class PersonInvitations {
         String token = SecretToken.random();
         Instant expires = clock.instant().plus(settings.invitationLifetime());
         boolean mailed = mail.enabled() && !byHand;
+        mail.discardUnsent(id);
         table.put(id, token, by.id(), expires, mailed);
         auditLog.record(entry(IdentityAuditEvents.PERSON_INVITED, person.displayName(), id)
                 .with("until", expires.toString()));

@@ -5,6 +5,7 @@ import org.hito.identity.Role;
 import org.hito.identity.community.SetupStep;
 import org.hito.platform.MenuEntry;
 import org.hito.platform.MenuSection;
+import org.hito.platform.web.PublicUrl;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -28,29 +29,8 @@ class NotificationMenu {
     /** The setup step for the mail server. Without one, users must check for pending work themselves. */
     @Bean
     @Order(10)
-    SetupStep nameMailServer(@Value("${spring.mail.host:}") String host) {
-        return new SetupStep() {
-
-            @Override
-            public String name() {
-                return "MAIL";
-            }
-
-            @Override
-            public String path() {
-                return "/mail-queue";
-            }
-
-            @Override
-            public boolean done() {
-                return !host.isBlank();
-            }
-
-            @Override
-            public boolean canWait() {
-                return true;
-            }
-        };
+    SetupStep nameMailServer(@Value("${spring.mail.host:}") String host, PublicUrl publicUrl) {
+        return new SetupStep.Simple("MAIL", "/mail-queue", true, () -> !host.isBlank() && publicUrl.isKnown());
     }
 
     @Bean

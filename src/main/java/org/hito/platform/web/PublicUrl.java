@@ -14,17 +14,24 @@ public class PublicUrl {
     private static final String DEFAULT = "http://localhost:${server.port:8080}${server.servlet.context-path:}";
 
     private final boolean known;
+    private final boolean mailWaits;
     private final String base;
 
     public PublicUrl(Environment environment) {
         String configured = environment.getProperty(SETTING, "").strip();
         this.known = !configured.isEmpty() || environment.matchesProfiles("demo");
+        this.mailWaits = !known && environment.containsProperty("spring.mail.host");
         this.base =
                 (configured.isEmpty() ? environment.resolvePlaceholders(DEFAULT) : configured).replaceFirst("/+$", "");
     }
 
     public boolean isKnown() {
         return known;
+    }
+
+    /** Whether there is a mail server, which gets no mail because the links would be wrong. */
+    public boolean mailWaits() {
+        return mailWaits;
     }
 
     /** The absolute address of a path that begins with a slash. Unless it is known, it works only on the server itself. */

@@ -132,6 +132,7 @@ class SafeBackupsIT {
         backups.next();
 
         assertThat(stored.all().getFirst().file()).isNotEqualTo(today);
+        assertThat(backups.damaged()).containsExactly(stored.at(daysAgo(3).plusSeconds(60)));
         assertThat(good).exists();
         assertThat(backups.currentStatus().kept()).isEqualTo(2);
     }
