@@ -128,7 +128,6 @@ final class FormViewBuilder {
                 level.deciding().contains(field.key()),
                 options(field, value, id),
                 documents(field, value),
-                field.type() == FieldType.TEXT ? Markdown.blocks(field.text()) : List.of(),
                 children(field, level, value, name, hidden),
                 field.type() == FieldType.LIST ? rows(field, value, name) : List.of());
     }

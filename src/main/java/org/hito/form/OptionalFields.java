@@ -80,7 +80,6 @@ final class OptionalFields {
                 false,
                 List.of(),
                 List.of(),
-                List.of(),
                 List.copyOf(run),
                 List.of()));
     }

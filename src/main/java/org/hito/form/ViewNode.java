@@ -34,9 +34,14 @@ public record ViewNode(
         boolean decides,
         List<ViewOption> options,
         List<FormDocument> documents,
-        List<Markdown.Block> blocks,
+
         List<ViewNode> children,
         List<ViewRow> rows) {
+
+    /** The content of a text block. */
+    public String html() {
+        return Markdown.html(field.text());
+    }
 
     /** An option and whether it is chosen. */
     public record ViewOption(String id, String value, String label, boolean chosen) {}

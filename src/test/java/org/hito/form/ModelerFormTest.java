@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.hito.form.TestForms.complete;
 import static org.hito.form.TestForms.errors;
 
-import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Checks that forms saved by Camunda Modeler behave as they do in Camunda's own forms. */
@@ -36,15 +35,6 @@ class ModelerFormTest {
                 .isEmpty();
         assertThat(errors(complete(FORM, "{'mail':'ana','phone':'123'}")))
                 .containsExactly("mail pattern", "phone pattern");
-    }
-
-    @Test
-    void aHeadingIsABoldParagraph() {
-        assertThat(Markdown.blocks("# Text\nDos líneas"))
-                .extracting(Markdown.Block::lines)
-                .containsExactly(
-                        List.of(List.of(new Markdown.Span("Text", true))),
-                        List.of(List.of(new Markdown.Span("Dos líneas", false))));
     }
 
     @Test

@@ -1,10 +1,14 @@
 package org.hito.council.comparison;
 
+import com.github.difflib.DiffUtils;
+import com.github.difflib.patch.AbstractDelta;
+import com.github.difflib.patch.ChangeDelta;
+import com.github.difflib.patch.Chunk;
 import java.util.ArrayList;
-import java.util.BitSet;
 import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Finds the words of a text that another version of it lacks. A number with its separators is one word. */
 public final class WordDiff {
@@ -14,72 +18,41 @@ public final class WordDiff {
 
     private static final Pattern WORD = Pattern.compile("\\d+(?:[.,]\\d+)+|[\\p{L}\\p{M}\\d]+|\\S");
 
-    /** Limits the memory of a comparison. Longer texts are marked as a whole. */
-    private static final long MAX_WORD_PAIRS = 4_000_000;
+    /** Limits the time and memory of a comparison. Longer texts are marked as a whole. */
+    private static final int MAX_WORDS = 4_000;
 
     private WordDiff() {}
 
     /** The old text, with the removed words marked. */
     static List<Span> removed(String before, String after) {
-        return spans(before, after, true);
+        return spans(before, deltas(before, after).map(AbstractDelta::getSource));
     }
 
     /** The new text, with the added words marked. */
     static List<Span> added(String before, String after) {
-        return spans(after, before, false);
+        return spans(after, deltas(before, after).map(AbstractDelta::getTarget));
     }
 
-    /** @param old breaks ties in opposite ways for the two texts, so that both keep the same words */
-    private static List<Span> spans(String text, String otherText, boolean old) {
+    private static Stream<AbstractDelta<String>> deltas(String before, String after) {
+        List<String> old =
+                WORD.matcher(before).results().map(MatchResult::group).toList();
+        List<String> now = WORD.matcher(after).results().map(MatchResult::group).toList();
+        return old.size() + now.size() > MAX_WORDS
+                ? Stream.of(new ChangeDelta<>(new Chunk<>(0, old), new Chunk<>(0, now)))
+                : DiffUtils.diff(old, now).getDeltas().stream();
+    }
+
+    private static List<Span> spans(String text, Stream<Chunk<String>> changed) {
         List<MatchResult> words = WORD.matcher(text).results().toList();
-        List<String> others =
-                WORD.matcher(otherText).results().map(MatchResult::group).toList();
-        BitSet changed = changed(words.stream().map(MatchResult::group).toList(), others, old);
         List<Span> spans = new ArrayList<>();
         int end = 0;
-        for (int first = changed.nextSetBit(0); first >= 0; first = changed.nextSetBit(changed.nextClearBit(first))) {
-            int start = words.get(first).start();
+        for (Chunk<String> chunk : changed.filter(it -> it.size() > 0).toList()) {
+            int start = words.get(chunk.getPosition()).start();
             spans.add(new Span(text.substring(end, start), false));
-            end = words.get(changed.nextClearBit(first) - 1).end();
+            end = words.get(chunk.last()).end();
             spans.add(new Span(text.substring(start, end), true));
         }
         spans.add(new Span(text.substring(end), false));
         return spans.stream().filter(it -> !it.text().isEmpty()).toList();
-    }
-
-    /** The positions of the words outside the longest common subsequence. */
-    private static BitSet changed(List<String> words, List<String> others, boolean old) {
-        BitSet changed = new BitSet();
-        changed.set(0, words.size());
-        if ((long) words.size() * others.size() > MAX_WORD_PAIRS) {
-            return changed;
-        }
-        int[][] common = commonLengths(words, others);
-        int i = 0;
-        int j = 0;
-        while (i < words.size() && j < others.size()) {
-            int advantage = common[i + 1][j] - common[i][j + 1];
-            if (words.get(i).equals(others.get(j))) {
-                changed.clear(i++);
-                j++;
-            } else if (advantage > 0 || (advantage == 0 && old)) {
-                i++;
-            } else {
-                j++;
-            }
-        }
-        return changed;
-    }
-
-    private static int[][] commonLengths(List<String> words, List<String> others) {
-        int[][] common = new int[words.size() + 1][others.size() + 1];
-        for (int i = words.size() - 1; i >= 0; i--) {
-            for (int j = others.size() - 1; j >= 0; j--) {
-                common[i][j] = words.get(i).equals(others.get(j))
-                        ? common[i + 1][j + 1] + 1
-                        : Math.max(common[i + 1][j], common[i][j + 1]);
-            }
-        }
-        return common;
     }
 }

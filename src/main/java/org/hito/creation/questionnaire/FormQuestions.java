@@ -46,7 +46,7 @@ final class FormQuestions {
         }
         switch (field.type()) {
             case SEPARATOR -> {}
-            case TEXT -> blocks.add(new Block.Paragraph(Block.Style.NOTE, plain(field.text())));
+            case TEXT -> blocks.add(new Block.Paragraph(Block.Style.NOTE, Markdown.plain(field.text())));
             case GROUP -> addGroup(field, level);
             default -> addQuestion(field, level);
         }
@@ -79,7 +79,7 @@ final class FormQuestions {
                 .toList();
         String hint = Stream.concat(
                         Stream.of(hints.of(group)),
-                        introduction.stream().filter(this::isAsked).map(it -> plain(it.text())))
+                        introduction.stream().filter(this::isAsked).map(it -> Markdown.plain(it.text())))
                 .collect(Collectors.joining("\n"))
                 .strip();
         boolean repeatsItsQuestion =
@@ -117,13 +117,5 @@ final class FormQuestions {
             blocks.add(new Block.Paragraph(Block.Style.LABEL, text));
             blocks.add(new Block.Paragraph(Block.Style.NOTE, note));
         }
-    }
-
-    private static String plain(String markdown) {
-        return Markdown.blocks(markdown).stream()
-                .flatMap(block -> block.lines().stream()
-                        .map(line -> line.stream().map(Markdown.Span::text).collect(Collectors.joining()))
-                        .map(line -> block.kind() == Markdown.Block.Kind.PARAGRAPH ? line : "• " + line))
-                .collect(Collectors.joining("\n"));
     }
 }

@@ -4,10 +4,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
+import org.apache.commons.text.similarity.LevenshteinDistance;
 import org.hito.command.FormVersion;
 import org.hito.form.RowIds;
 import org.hito.organisation.listing.ParticipantList.Row;
-import org.hito.platform.EditDistance;
 import org.hito.platform.NameNormaliser;
 
 /**
@@ -94,7 +94,8 @@ record RenamedRow(String was, String now, boolean guessed) {
     }
 
     private static boolean hasSimilarName(Row was, Row now) {
-        return EditDistance.of(NameNormaliser.withoutLegalForm(was.name()), NameNormaliser.withoutLegalForm(now.name()))
+        return LevenshteinDistance.getDefaultInstance()
+                        .apply(NameNormaliser.withoutLegalForm(was.name()), NameNormaliser.withoutLegalForm(now.name()))
                 <= MAX_TYPING_ERRORS;
     }
 

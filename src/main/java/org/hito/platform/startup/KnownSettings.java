@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Stream;
-import org.hito.platform.EditDistance;
+import org.apache.commons.text.similarity.LevenshteinDistance;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DataObjectPropertyName;
 import org.springframework.core.io.Resource;
@@ -106,7 +106,8 @@ record KnownSettings(SortedSet<String> names) {
         String given = letters(name);
         return names.stream()
                 .map(KnownSettings::base)
-                .min(Comparator.comparingInt(it -> EditDistance.of(given, letters(it))))
+                .min(Comparator.comparingInt(
+                        it -> LevenshteinDistance.getDefaultInstance().apply(given, letters(it))))
                 .orElseThrow();
     }
 
