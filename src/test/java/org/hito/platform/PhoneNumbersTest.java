@@ -25,7 +25,10 @@ class PhoneNumbersTest {
                     +57 300 1234567 y +57 310 9876543   | tel:+573001234567 tel:+573109876543
                     604 4441234 ext 102, 3109876543     | tel:6044441234;ext=102 tel:3109876543
                     604 4441234-102 - 3109876543        | tel:6044441234;ext=102 tel:3109876543
-                    4441234 - 4445678                   | tel:4441234 tel:4445678
+                    607 6561234 ext. 12 / 3112223344    | tel:6076561234;ext=12 tel:3112223344
+            607 6561234 ext 12 311 222 3344     | tel:6076561234;ext=12 tel:3112223344
+            Tel. 6561234, cel. 3112223344       | tel:6561234 tel:3112223344
+            4441234 - 4445678                   | tel:4441234 tel:4445678
                     01 8000 123 456                     | tel:018000123456
                     606 3351125/26                      | tel:6063351125 tel:6063351126
                     Cel: 57 321 2223344                 | tel:+573212223344
@@ -42,6 +45,17 @@ class PhoneNumbersTest {
     @ValueSource(strings = {"", "no tiene", "123 456", "30012345673109876543", "300 123 4567 - 12 34"})
     void whatIsNoNumberGetsNoLink(String typed) {
         assertThat(PhoneNumbers.link(typed)).isNull();
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "607 6561234 ext. 12 / 3112223344",
+                "607 6561234 Ext 12 3112223344",
+                "PBX 607 6561234 x12 y cel: 3112223344"
+            })
+    void aSecondNumberAfterAnExtensionGetsTheSpellingThatFormsAccept(String typed) {
+        assertThat(TypedText.PHONE.read(typed)).isEqualTo("607 6561234 ext. 12 - 3112223344");
     }
 
     @Test

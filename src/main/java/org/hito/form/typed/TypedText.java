@@ -31,13 +31,14 @@ public enum TypedText {
         @Override
         public String read(String typed) {
             return PhoneNumbers.withBothLines(withoutInvisible(typed))
-                    .replaceFirst("(?i)^(tel([eé]fono)?|cel(ular)?|pbx)[.:]*", "")
+                    .replaceFirst("(?i)^" + PHONE_LABEL, "")
+                    .replaceAll("(?i)(?<=\\d)(?: [yoó] |[ .,;/-])*+" + PHONE_LABEL + " *", " - ")
                     .replaceAll("\\p{Pd}", "-")
                     .replaceAll(
                             "(?i)[,;]? *\\(?\\b(?:extensi[oó]n|ext|anexo|x)[.:]? *(?=\\d)|(?<=\\d)(?:ext|x)[.:]? *(?=\\d)",
                             " ext ")
                     .replaceAll("(?i)(?<=\\d) *(?:[,;]| [yoó] ) *(?=[+(\\d])", " - ")
-                    .replaceAll("(?<=\\d{4}) */ *", " - ")
+                    .replaceAll("(?<=\\d{4}| ext \\d{1,3}) */ *|(?<= ext \\d{1,6}) +(?=[+(]|\\d[\\d ]{6})", " - ")
                     .replaceAll("[./]", " ")
                     .replaceFirst("( ext \\d+)\\)", "$1")
                     .replace(" ext ", " ext. ")
@@ -82,6 +83,7 @@ public enum TypedText {
         }
     };
 
+    private static final String PHONE_LABEL = "(?:tel(?:[eé]fono)?|cel(?:ular)?|pbx)[.:]*";
     private static final String LIST = "CIIU";
     private static final int LONGEST_ACTIVITY = 500;
     private static final Pattern CODE = Pattern.compile("[0-9]{4}");
