@@ -12,6 +12,7 @@ import org.hito.notification.smtp.FailureReason;
 import org.hito.notification.smtp.FailureReason.Effect;
 import org.hito.notification.smtp.MailErrorText;
 import org.hito.notification.smtp.SendFailed;
+import org.hito.platform.scheduling.Backoff;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.ObjectProvider;
@@ -32,6 +33,14 @@ class MailDispatcher {
 
     /** Longer than all SMTP timeouts together. */
     private static final Duration CLAIM = Duration.ofMinutes(5);
+
+    static final Backoff RETRY = new Backoff(Duration.ofSeconds(30), Duration.ofHours(1));
+
+    /** Shorter than a single mail's longest delay, because new mails with password links wait too. */
+    private static final Backoff PAUSE = new Backoff(RETRY.first(), Duration.ofMinutes(15));
+
+    /** The time for which mail servers usually retry. */
+    private static final Duration GIVE_UP = Duration.ofDays(5);
 
     private final MailTable mails;
     private final MailRecipients mailRecipients;
@@ -127,7 +136,7 @@ class MailDispatcher {
     }
 
     private void pauseQueue(Mail mail, SendFailed failure, int failures) {
-        pause.save(failures, failure.reason(), now().plus(MailBackoff.pauseAfter(failures)));
+        pause.save(failures, failure.reason(), now().plus(PAUSE.after(failures)));
         // The mail is not at fault, so only the pause delays it.
         mails.failed(mail.id(), Mail.State.WAITING, now(), failure.detail());
         if (failures == 1) {
@@ -137,11 +146,12 @@ class MailDispatcher {
 
     private void deferOrRefuse(Mail mail, SendFailed failure) {
         Effect effect = failure.reason().effect();
-        boolean refused = effect == Effect.REFUSE || (effect == Effect.RETRY && MailBackoff.expired(mail.at(), now()));
+        boolean refused = effect == Effect.REFUSE
+                || (effect == Effect.RETRY && mail.at().plus(GIVE_UP).isBefore(now()));
         mails.failed(
                 mail.id(),
                 refused ? Mail.State.REFUSED : Mail.State.WAITING,
-                now().plus(MailBackoff.after(mail.tries())),
+                now().plus(RETRY.after(mail.tries())),
                 failure.detail());
         UUID recipient = mail.person();
         if (refused && recipient != null) {

@@ -80,13 +80,13 @@ class OutboxTable {
                 .update();
     }
 
-    /** Schedules another attempt, with the increasing delay of {@link MailBackoff}. */
+    /** Schedules another attempt, with an increasing delay. */
     void failed(Batch batch, Instant now, String error) {
         jdbc.sql("""
                         UPDATE notification_outbox SET tries = tries + 1, next_try = ?, last_error = ?
                         WHERE batch = ? AND told_at IS NULL
                         """)
-                .params(Timestamp.from(now.plus(MailBackoff.after(batch.tries() + 1))), error, batch.id())
+                .params(Timestamp.from(now.plus(MailDispatcher.RETRY.after(batch.tries() + 1))), error, batch.id())
                 .update();
     }
 

@@ -1,6 +1,7 @@
 package org.hito.identity.signin;
 
 import java.time.Duration;
+import org.hito.platform.scheduling.Backoff;
 
 /**
  * The delay after consecutive failed sign-ins. There is none below the threshold; then it doubles with each failure, up to a
@@ -19,11 +20,6 @@ record SignInBackoff(int threshold, Duration first, Duration limit, Duration for
             new SignInBackoff(60, Duration.ofSeconds(5), Duration.ofMinutes(1), Duration.ofMinutes(10));
 
     Duration after(int failures) {
-        if (failures < threshold) {
-            return Duration.ZERO;
-        }
-        int doublings = Math.min(failures - threshold, 20);
-        Duration wait = first.multipliedBy(1L << doublings);
-        return wait.compareTo(limit) > 0 ? limit : wait;
+        return failures < threshold ? Duration.ZERO : new Backoff(first, limit).after(failures - threshold + 1);
     }
 }
