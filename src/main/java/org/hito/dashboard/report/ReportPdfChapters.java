@@ -188,7 +188,7 @@ class ReportPdfChapters {
                 .map(amounts::brief)
                 .toList();
         return new Chart(
-                ChartImage.dataUrl(chart, community.onPaper()),
+                ChartDrawing.dataUrl(chart, community.onPaper()),
                 scale,
                 text.format(chart.first()),
                 text.format(chart.last()),
