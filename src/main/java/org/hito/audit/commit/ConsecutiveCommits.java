@@ -1,8 +1,8 @@
 package org.hito.audit.commit;
 
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
 import java.util.Arrays;
-import java.util.LinkedHashMap;
-import java.util.Map;
 
 /**
  * Merges the ranges of audit entries that this instance appends to one audit stream in consecutive transactions. The
@@ -10,15 +10,11 @@ import java.util.Map;
  */
 public final class ConsecutiveCommits {
 
-    /** The number of streams remembered. For the least recently written ones, the next signature starts a new range. */
+    /** The number of streams remembered. For the others, the next signature starts a new range. */
     private static final int HISTORIES = 10_000;
 
-    private final Map<String, Commit> last = new LinkedHashMap<>(16, 0.75f, true) {
-        @Override
-        protected boolean removeEldestEntry(Map.Entry<String, Commit> eldest) {
-            return size() > HISTORIES;
-        }
-    };
+    private final Cache<String, Commit> last =
+            Caffeine.newBuilder().maximumSize(HISTORIES).executor(Runnable::run).build();
 
     /**
      * Returns the range to sign after new entries were written. If they are rolled back, the stream's head will not match
@@ -27,7 +23,7 @@ public final class ConsecutiveCommits {
      * @param before the hash of the previous last entry
      */
     public synchronized Commit with(Commit written, byte[] before) {
-        Commit own = last.get(written.stream());
+        Commit own = last.getIfPresent(written.stream());
         Commit all = own != null && own.last() == written.first() - 1 && Arrays.equals(own.hash(), before)
                 ? new Commit(written.stream(), own.first(), written.last(), written.hash())
                 : written;

@@ -1,8 +1,9 @@
 package org.hito.platform.idempotency;
 
-import java.time.Clock;
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
+import com.github.benmanes.caffeine.cache.Scheduler;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
@@ -13,7 +14,6 @@ import java.util.concurrent.locks.LockSupport;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.dao.DataAccessException;
-import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
 
 /**
@@ -33,8 +33,6 @@ class IdempotentRequests {
 
     private record Running(UUID attempt, CountDownLatch done) {}
 
-    private record SecretForm(String fingerprint, Instant sentAt) {}
-
     /** Duplicates on this instance queue here, so that they do not repeat work outside the transaction, such as sending a mail. */
     private final Map<String, Running> running = new ConcurrentHashMap<>();
 
@@ -42,14 +40,15 @@ class IdempotentRequests {
      * A double click must be distinguished from a changed ballot or password. Those fingerprints stay in memory, by attempt,
      * for a short time.
      */
-    private final Map<UUID, SecretForm> secretForms = new ConcurrentHashMap<>();
+    private final Cache<UUID, String> secretForms = Caffeine.newBuilder()
+            .expireAfterWrite(MAX_WAIT.plusMinutes(1))
+            .scheduler(Scheduler.systemScheduler())
+            .build();
 
     private final IdempotencyKeys keys;
-    private final Clock clock;
 
-    IdempotentRequests(IdempotencyKeys keys, Clock clock) {
+    IdempotentRequests(IdempotencyKeys keys) {
         this.keys = keys;
-        this.clock = clock;
     }
 
     /** Waits for running duplicates, and returns the response to replay. If there is none, the request runs. */
@@ -73,7 +72,7 @@ class IdempotentRequests {
     void succeeded(IdempotentRequest request, StoredResponse response) {
         request.finished = true;
         if (request.page && request.secretInput) {
-            secretForms.put(request.attempt, new SecretForm(request.fingerprint, clock.instant()));
+            secretForms.put(request.attempt, request.fingerprint);
         }
         if (!request.applied || !response.equals(request.response)) {
             request.response = response;
@@ -142,13 +141,7 @@ class IdempotentRequests {
             return used.fingerprint().equals(request.fingerprint);
         }
         // The API does not compare secret input, or trying each option with a used key would reveal a ballot.
-        SecretForm form = secretForms.get(used.attempt());
-        return !request.page || (form != null && form.fingerprint.equals(request.fingerprint));
-    }
 
-    @Scheduled(initialDelayString = "1m", fixedDelayString = "1m")
-    void forgetSecretForms() {
-        Instant oldest = clock.instant().minus(MAX_WAIT);
-        secretForms.values().removeIf(it -> it.sentAt.isBefore(oldest));
+        return !request.page || request.fingerprint.equals(secretForms.getIfPresent(used.attempt()));
     }
 }

@@ -1,24 +1,24 @@
 package org.hito.platform.web;
 
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
 import io.github.bucket4j.Bucket;
 import io.github.bucket4j.ConsumptionProbe;
 import io.github.bucket4j.TimeMeter;
 import java.time.Duration;
-import java.util.LinkedHashMap;
-import java.util.Map;
 import org.hito.platform.TooManyRequests;
 
 /** One token bucket per caller: the whole allowance may be used at once, and it refills evenly over the period. */
 final class RateLimit {
 
-    /** Bounds memory. The caller that was seen least recently is forgotten first. */
+    /** Bounds memory. The callers that are seen least often are forgotten first. */
     static final int MAX_CALLERS = 10_000;
 
     private final int allowance;
     private final Duration period;
     private final String messageKey;
     private final TimeMeter time;
-    private final Map<String, Bucket> buckets = new LinkedHashMap<>(16, 0.75f, true);
+    private final Cache<String, Bucket> buckets;
 
     /** @param allowance requests per period, or 0 for no limit */
     RateLimit(int allowance, Duration period, String messageKey, TimeMeter time) {
@@ -26,6 +26,11 @@ final class RateLimit {
         this.period = period;
         this.messageKey = messageKey;
         this.time = time;
+        this.buckets = Caffeine.newBuilder()
+                .maximumSize(MAX_CALLERS)
+                .expireAfterAccess(period)
+                .executor(Runnable::run)
+                .build();
     }
 
     /** @throws TooManyRequests if the caller has used up the allowance; a rejected request costs nothing */
@@ -39,16 +44,12 @@ final class RateLimit {
         }
     }
 
-    private synchronized Bucket bucket(String caller) {
-        Bucket bucket = buckets.computeIfAbsent(
+    private Bucket bucket(String caller) {
+        return buckets.get(
                 caller,
                 it -> Bucket.builder()
                         .addLimit(limit -> limit.capacity(allowance).refillGreedy(allowance, period))
                         .withCustomTimePrecision(time)
                         .build());
-        if (buckets.size() > MAX_CALLERS) {
-            buckets.remove(buckets.keySet().iterator().next());
-        }
-        return bucket;
     }
 }

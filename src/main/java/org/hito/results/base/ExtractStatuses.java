@@ -1,6 +1,7 @@
 package org.hito.results.base;
 
-import java.util.HashMap;
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -29,7 +30,10 @@ final class ExtractStatuses {
     private record Unknown(String text, int rows) {}
 
     private final Map<String, Unknown> unknown = new LinkedHashMap<>();
-    private final Map<String, RegistrationStatus> cache = new HashMap<>();
+    private final Cache<String, RegistrationStatus> cache = Caffeine.newBuilder()
+            .maximumSize(MAX_CACHED)
+            .executor(Runnable::run)
+            .build();
     private final ExtractColumnCandidate column;
     private final Answers answers;
 
@@ -49,10 +53,8 @@ final class ExtractStatuses {
     }
 
     RegistrationStatus of(String written) {
-        if (cache.size() == MAX_CACHED) {
-            cache.clear();
-        }
-        return cache.computeIfAbsent(
+
+        return cache.get(
                 written,
                 it -> RegistrationStatus.of(it).or(() -> answer(key(it))).orElse(RegistrationStatus.OTHER));
     }

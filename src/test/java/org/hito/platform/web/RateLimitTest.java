@@ -30,9 +30,8 @@ class RateLimitTest {
     }
 
     @Test
-    void idleCallersAreForgottenBeforeOneThatKeepsFlooding() {
+    void manyOtherCallersDoNotFreeOneThatKeepsFlooding() {
         RateLimit limit = perMinute(1);
-        limit.consume("idle");
         limit.consume("flooding");
         for (int i = 0; i < RateLimit.MAX_CALLERS + 10; i++) {
             limit.consume("other " + i);
@@ -42,7 +41,6 @@ class RateLimitTest {
         }
 
         assertMustWait(limit, "flooding", 60);
-        assertThatCode(() -> limit.consume("idle")).doesNotThrowAnyException();
     }
 
     @Test

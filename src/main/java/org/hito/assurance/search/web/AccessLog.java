@@ -1,16 +1,17 @@
 package org.hito.assurance.search.web;
 
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.time.Clock;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import org.hito.audit.AccessAuditWriter;
 import org.hito.audit.AccessAuditWriter.Export;
@@ -48,18 +49,20 @@ class AccessLog {
 
     private record Fragment(UUID reader, String address) {}
 
-    private final Map<Fragment, Instant> loggedFragments = new ConcurrentHashMap<>();
+    private final Cache<Fragment, Boolean> loggedFragments;
 
     private final AccessAuditWriter auditLog;
     private final CurrentUser currentUser;
     private final People people;
-    private final Clock clock;
 
     AccessLog(AccessAuditWriter auditLog, CurrentUser currentUser, People people, Clock clock) {
         this.auditLog = auditLog;
         this.currentUser = currentUser;
         this.people = people;
-        this.clock = clock;
+        this.loggedFragments = Caffeine.newBuilder()
+                .expireAfterWrite(SAME_FRAGMENT)
+                .ticker(() -> TimeUnit.MILLISECONDS.toNanos(clock.millis()))
+                .build();
     }
 
     /** Called when the status and the headers are set, and the body is not yet written. */
@@ -88,12 +91,10 @@ class AccessLog {
             auditLog.logRead(address);
             return;
         }
-        Instant now = clock.instant();
-        loggedFragments.values().removeIf(it -> it.plus(SAME_FRAGMENT).isBefore(now));
         Fragment fragment = new Fragment(currentUser.person(), address);
-        if (!loggedFragments.containsKey(fragment)) {
+        if (loggedFragments.getIfPresent(fragment) == null) {
             auditLog.logRead(address);
-            loggedFragments.put(fragment, now);
+            loggedFragments.put(fragment, true);
         }
     }
 
