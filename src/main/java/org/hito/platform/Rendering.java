@@ -5,8 +5,8 @@ import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.concurrent.Semaphore;
-import java.util.concurrent.TimeUnit;
+import org.hito.platform.lock.Permits;
+import org.hito.platform.lock.Permits.Permit;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /**
@@ -15,16 +15,17 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
  */
 public final class Rendering {
 
+    private static final String BUSY = "problem.busy-rendering";
     private static final int AT_A_TIME = 2;
 
     /** Each one that waits holds a thread of the server, and its content in memory. */
     static final int MAX_WAITING = 20;
 
-    private static final Semaphore PLACES = new Semaphore(AT_A_TIME, true);
-    private static final Semaphore QUEUE = new Semaphore(MAX_WAITING);
+    private static final Permits PLACES = new Permits(AT_A_TIME);
+    private static final Permits QUEUE = new Permits(MAX_WAITING);
 
     /** For transactions that find the places taken. They cannot wait, because they hold locks and a connection. */
-    private static final Semaphore RESERVE = new Semaphore(AT_A_TIME);
+    private static final Permits RESERVE = new Permits(AT_A_TIME);
 
     private static final ScopedValue<Boolean> ADMITTED = ScopedValue.newInstance();
 
@@ -64,11 +65,8 @@ public final class Rendering {
             if (ADMITTED.isBound()) {
                 return work.render();
             }
-            Semaphore taken = takePlace();
-            try {
+            try (var _ = takePlace()) {
                 return ScopedValue.where(ADMITTED, true).call(work::render);
-            } finally {
-                taken.release();
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -81,27 +79,12 @@ public final class Rendering {
                 && (!TransactionSynchronizationManager.isActualTransactionActive() || AsOfTime.read() != null);
     }
 
-    private static Semaphore takePlace() {
-        if (mayWait() ? awaitPlace() : PLACES.tryAcquire()) {
-            return PLACES;
+    private static Permit takePlace() {
+        if (!mayWait()) {
+            return PLACES.tryTake().or(RESERVE::tryTake).orElseThrow(() -> new Busy(BUSY));
         }
-        if (!mayWait() && RESERVE.tryAcquire()) {
-            return RESERVE;
-        }
-        throw new Busy("problem.busy-rendering");
-    }
-
-    private static boolean awaitPlace() {
-        if (!QUEUE.tryAcquire()) {
-            return false;
-        }
-        try {
-            return PLACES.tryAcquire(WaitLimit.get().toNanos(), TimeUnit.NANOSECONDS);
-        } catch (InterruptedException stopping) {
-            Thread.currentThread().interrupt();
-            return false;
-        } finally {
-            QUEUE.release();
+        try (var _ = QUEUE.tryTake().orElseThrow(() -> new Busy(BUSY))) {
+            return PLACES.take(BUSY);
         }
     }
 }

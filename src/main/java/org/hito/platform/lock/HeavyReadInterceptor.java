@@ -50,7 +50,7 @@ class HeavyReadInterceptor implements HandlerInterceptor, WebMvcConfigurer {
     @Override
     public void afterCompletion(
             HttpServletRequest request, HttpServletResponse response, Object handler, @Nullable Exception failure) {
-        if (request.getAttribute(ADMISSION) instanceof HeavyReads.Admission admission) {
+        if (request.getAttribute(ADMISSION) instanceof Permits.Permit admission) {
             request.removeAttribute(ADMISSION);
             admission.close();
         }

@@ -1,9 +1,6 @@
 package org.hito.platform.lock;
 
-import java.util.concurrent.Semaphore;
-import java.util.concurrent.TimeUnit;
-import org.hito.platform.Busy;
-import org.hito.platform.WaitLimit;
+import org.hito.platform.lock.Permits.Permit;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
@@ -20,50 +17,31 @@ public class HeavyReads {
 
     private static final ThreadLocal<Boolean> ADMITTED = ThreadLocal.withInitial(() -> false);
 
-    /** A place among the running reads. The thread that took it closes it. */
-    interface Admission {
-        void close();
-    }
-
-    private final Semaphore places;
+    private final Permits places;
 
     HeavyReads(@Value("${spring.datasource.hikari.maximum-pool-size:8}") int connections) {
-        places = new Semaphore(Math.max(1, (connections - RESERVED) / 2), true);
+        places = new Permits(Math.max(1, (connections - RESERVED) / 2));
     }
 
     /** Call it outside any transaction. */
     public void run(Runnable work) {
-        Admission admission = enter();
-        try {
+        try (var _ = enter()) {
             work.run();
-        } finally {
-            admission.close();
         }
     }
 
-    /** Waits for a place, unless the thread has one. Throws {@link Busy} once the {@link WaitLimit} is reached. */
-    Admission enter() {
+    /** Waits for a place, unless the thread has one. The same thread closes it. */
+    Permit enter() {
         // Waiting with a connection would starve the reads that are admitted.
         if (isAdmitted() || TransactionSynchronizationManager.isActualTransactionActive()) {
             return () -> {};
         }
-        if (!acquire()) {
-            throw new Busy("problem.busy-reading");
-        }
+        Permit place = places.take("problem.busy-reading");
         ADMITTED.set(true);
         return () -> {
             ADMITTED.remove();
-            places.release();
+            place.close();
         };
-    }
-
-    private boolean acquire() {
-        try {
-            return places.tryAcquire(WaitLimit.get().toNanos(), TimeUnit.NANOSECONDS);
-        } catch (InterruptedException stopping) {
-            Thread.currentThread().interrupt();
-            return false;
-        }
     }
 
     static boolean isAdmitted() {

@@ -7,8 +7,9 @@ import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import org.hito.platform.lock.Permits;
+import org.hito.platform.lock.Permits.Permit;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.core.Ordered;
 import org.springframework.core.annotation.Order;
@@ -29,7 +30,7 @@ class ReadConcurrencyFilter extends OncePerRequestFilter {
     /** A request that takes longer releases its slot and continues, so a report or a slow client blocks no other request. */
     private static final Duration TURN = Duration.ofMillis(300);
 
-    private final Semaphore turns;
+    private final Permits turns;
     private final Duration turn;
 
     @Autowired
@@ -38,7 +39,7 @@ class ReadConcurrencyFilter extends OncePerRequestFilter {
     }
 
     ReadConcurrencyFilter(int atATime, Duration turn) {
-        this.turns = new Semaphore(atATime, true);
+        this.turns = new Permits(atATime);
         this.turn = turn;
     }
 
@@ -51,9 +52,9 @@ class ReadConcurrencyFilter extends OncePerRequestFilter {
     @Override
     protected void doFilterInternal(HttpServletRequest request, HttpServletResponse response, FilterChain chain)
             throws ServletException, IOException {
-        turns.acquireUninterruptibly();
+        Permit permit = turns.take("problem.unavailable");
         CompletableFuture<Boolean> over = new CompletableFuture<>();
-        over.completeOnTimeout(false, turn.toMillis(), TimeUnit.MILLISECONDS).thenRun(turns::release);
+        over.completeOnTimeout(false, turn.toMillis(), TimeUnit.MILLISECONDS).thenRun(permit::close);
         try {
             chain.doFilter(request, response);
         } finally {

@@ -4,7 +4,8 @@ import jakarta.servlet.http.HttpServletRequest;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
-import java.util.concurrent.Semaphore;
+import org.hito.platform.lock.Permits;
+import org.hito.platform.lock.Permits.Permit;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 import org.springframework.util.LinkedMultiValueMap;
@@ -25,7 +26,7 @@ class UploadMemory extends StandardServletMultipartResolver {
 
     private static final int BUDGET = 16 << 20;
 
-    private final Semaphore freeBytes = new Semaphore(BUDGET, true);
+    private final Permits freeBytes = new Permits(BUDGET);
 
     @Override
     public MultipartHttpServletRequest resolveMultipart(HttpServletRequest request) {
@@ -43,7 +44,7 @@ class UploadMemory extends StandardServletMultipartResolver {
     private final class Upload extends StandardMultipartHttpServletRequest {
 
         private long size;
-        private int reserved;
+        private @Nullable Permit reserved;
 
         Upload(HttpServletRequest request) {
             super(request);
@@ -58,15 +59,16 @@ class UploadMemory extends StandardServletMultipartResolver {
 
         /** Reserves all files at once: two requests that each hold a part could wait for each other. */
         private void reserve() {
-            if (reserved == 0 && size > 0) {
-                reserved = (int) Math.min(size, BUDGET);
-                freeBytes.acquireUninterruptibly(reserved);
+            if (reserved == null && size > 0) {
+                reserved = freeBytes.take((int) Math.min(size, BUDGET), "problem.sheet-busy");
             }
         }
 
         private void release() {
-            freeBytes.release(reserved);
-            reserved = 0;
+            if (reserved != null) {
+                reserved.close();
+                reserved = null;
+            }
         }
     }
 

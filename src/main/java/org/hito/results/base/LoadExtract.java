@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
-import java.util.concurrent.Semaphore;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import org.hito.initiative.Initiative;
@@ -14,6 +13,7 @@ import org.hito.platform.BadInput;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.Sha256;
 import org.hito.platform.file.FileNames;
+import org.hito.platform.lock.Permits;
 import org.hito.spreadsheet.file.SheetStreamer;
 import org.hito.spreadsheet.mapping.Answers;
 import org.hito.spreadsheet.mapping.Message;
@@ -37,7 +37,7 @@ public class LoadExtract {
     private static final int FIRST_YEAR = 1990;
 
     /** One file at a time, because a format that cannot be streamed can take a third of the heap. */
-    private final Semaphore turn = new Semaphore(1, true);
+    private final Permits turn = new Permits(1);
 
     private final BusinessBases bases;
     private final ExtractImports imports;
@@ -96,16 +96,13 @@ public class LoadExtract {
     private ExtractFile copy(String name, Resource file) {
         try (ImportProgress.Task task = progress.track(name)) {
             ExtractFile extract = new ExtractFile(new ExtractHeadings(texts), task::reach);
-            turn.acquireUninterruptibly();
-            try {
+            try (var _ = turn.take("problem.sheet-busy")) {
                 streamer.read(name, file, extract);
                 requireHeadings(extract);
                 return extract;
             } catch (RuntimeException rejected) {
                 extract.close();
                 throw rejected;
-            } finally {
-                turn.release();
             }
         }
     }
@@ -131,16 +128,13 @@ public class LoadExtract {
         int revision = reading.revision(upload.ciiuRevision());
         ClusterScope scope = bases.scope(initiative);
         Set<Long> participants = BusinessBases.nits(bases.participants(initiative.id()));
-        turn.acquireUninterruptibly();
-        try {
+        try (var _ = turn.take("problem.sheet-busy")) {
             FirmCounter.Count count = reading.count(scope, participants, upload.asOf(), revision);
             long participating =
                     LongStream.of(count.nits()).filter(participants::contains).count();
             CountedExtract counted = new CountedExtract(
                     scope, upload.asOf(), upload.source(), revision, reading.declaredActive(), count, participating);
             return Objects.requireNonNull(transaction.execute(status -> store(initiative, upload, counted)));
-        } finally {
-            turn.release();
         }
     }
 

@@ -1,12 +1,10 @@
 package org.hito.spreadsheet.file;
 
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.concurrent.Semaphore;
-import java.util.concurrent.TimeUnit;
-import org.hito.platform.StateConflict;
+import org.hito.platform.lock.Permits;
+import org.hito.platform.lock.Permits.Permit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,10 +16,10 @@ public final class ParsingMemory {
 
     private static final long MEDIUM = 2L << 20;
     private static final long LARGE = 8L << 20;
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final String BUSY = "problem.sheet-busy";
 
-    private final Semaphore medium = new Semaphore(4, true);
-    private final Semaphore large = new Semaphore(1, true);
+    private final Permits medium = new Permits(4);
+    private final Permits large = new Permits(1);
     private final ThreadLocal<@Nullable Lease> current = new ThreadLocal<>();
 
     ParsingMemory() {}
@@ -37,7 +35,7 @@ public final class ParsingMemory {
     /** The memory of one request. */
     public final class Lease implements AutoCloseable {
 
-        private final List<Semaphore> held = new ArrayList<>();
+        private final List<Permit> held = new ArrayList<>();
         private int depth;
 
         private Lease() {}
@@ -45,30 +43,17 @@ public final class ParsingMemory {
         /** Waits until the request may hold this many bytes. */
         public void reserve(long bytes) {
             if (bytes > MEDIUM && held.isEmpty()) {
-                take(medium);
+                held.add(medium.take(BUSY));
             }
             if (bytes > LARGE && held.size() == 1) {
-                take(large);
+                held.add(large.take(BUSY));
             }
-        }
-
-        /** The wait is limited, because the caller may hold a lock that the other request needs. */
-        private void take(Semaphore turn) {
-            try {
-                if (turn.tryAcquire(PATIENCE.toSeconds(), TimeUnit.SECONDS)) {
-                    held.add(turn);
-                    return;
-                }
-            } catch (InterruptedException stopping) {
-                Thread.currentThread().interrupt();
-            }
-            throw StateConflict.harmless("problem.sheet-busy");
         }
 
         @Override
         public void close() {
             if (--depth == 0) {
-                held.forEach(Semaphore::release);
+                held.forEach(Permit::close);
                 current.remove();
             }
         }

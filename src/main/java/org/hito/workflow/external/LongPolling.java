@@ -3,9 +3,10 @@ package org.hito.workflow.external;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import org.hito.platform.lock.Permits;
+import org.hito.platform.lock.Permits.Permit;
 import org.springframework.context.event.ContextClosedEvent;
 import org.springframework.context.event.EventListener;
 import org.springframework.stereotype.Component;
@@ -17,24 +18,25 @@ class LongPolling {
 
     private static final long INTERVAL = Duration.ofMillis(500).toNanos();
 
-    private final Semaphore slots = new Semaphore(WorkerLimits.MAX_LONG_POLLS);
+    private final Permits slots = new Permits(WorkerLimits.MAX_LONG_POLLS);
     private final CountDownLatch shutdown = new CountDownLatch(1);
 
     /** Does not wait if too many requests do, or if a surrounding transaction holds a connection. */
     <T> List<T> await(Duration maxWait, Supplier<List<T>> query) {
         long end = System.nanoTime() + maxWait.toNanos();
         List<T> found = query.get();
-        if (TransactionSynchronizationManager.isActualTransactionActive() || !slots.tryAcquire()) {
+        Permit slot = TransactionSynchronizationManager.isActualTransactionActive()
+                ? null
+                : slots.tryTake().orElse(null);
+        if (slot == null) {
             return found;
         }
-        try {
+        try (slot) {
             while (found.isEmpty() && pause(end - System.nanoTime())) {
                 found = query.get();
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-        } finally {
-            slots.release();
         }
         return found;
     }

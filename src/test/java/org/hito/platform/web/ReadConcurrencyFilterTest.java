@@ -33,7 +33,7 @@ class ReadConcurrencyFilterTest {
         takeTheTurn(filter);
         for (String path : List.of("/second", "/third")) {
             Thread reader = beside(filter, path, noted());
-            await().until(() -> reader.getState() == Thread.State.WAITING);
+            await().until(() -> reader.getState() == Thread.State.TIMED_WAITING);
         }
 
         ask(filter, "POST", "/tasks/1", noted());
