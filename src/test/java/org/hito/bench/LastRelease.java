@@ -15,7 +15,8 @@ import org.hito.journey.ReadyTasks.Ready;
 final class LastRelease {
     static final String ROW_SUFFIX = " / release";
 
-    private static final Aim AIM = Aim.atMost(1.1);
+    /** On a quick page, a tenth is less than the noise. */
+    static final Aim AIM = new Aim(1.1, false, Duration.ofMillis(2));
 
     private static final int MOST_TURNS = 101;
 

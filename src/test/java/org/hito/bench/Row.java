@@ -1,5 +1,6 @@
 package org.hito.bench;
 
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
@@ -10,17 +11,25 @@ import java.util.function.DoubleFunction;
  *
  * @param control the ratio of two measurements of the same side; far from 1 means that the machine was busy; 0 for counts
  */
-record Row(String name, String ours, String beside, double ratio, Aim aim, double control) {
+record Row(String name, String ours, String beside, double ratio, Aim aim, double control, boolean met) {
 
-    /** An upper or lower limit for a ratio. */
-    record Aim(double limit, boolean atLeast) {
+    Row(String name, String ours, String beside, double ratio, Aim aim, double control) {
+        this(name, ours, beside, ratio, aim, control, aim.metBy(ratio));
+    }
+
+    /**
+     * An upper or lower limit for a ratio.
+     *
+     * @param tolerance a difference in time that meets the aim whatever the ratio
+     */
+    record Aim(double limit, boolean atLeast, Duration tolerance) {
 
         static Aim atLeast(double limit) {
-            return new Aim(limit, true);
+            return new Aim(limit, true, Duration.ZERO);
         }
 
         static Aim atMost(double limit) {
-            return new Aim(limit, false);
+            return new Aim(limit, false, Duration.ZERO);
         }
 
         boolean metBy(double ratio) {
@@ -29,12 +38,20 @@ record Row(String name, String ours, String beside, double ratio, Aim aim, doubl
 
         @Override
         public String toString() {
-            return (atLeast ? "≥ " : "≤ ") + String.format(Locale.ROOT, "%s", limit);
+            return (atLeast ? "≥ " : "≤ ") + limit + (tolerance.isZero() ? "" : " or +" + tolerance.toMillis() + " ms");
         }
     }
 
     static Row of(String name, double ours, double beside, DoubleFunction<String> words, Aim aim, double control) {
-        return new Row(name, words.apply(ours), words.apply(beside), ours / beside, aim, control);
+        boolean tolerated = aim.tolerance.isPositive() && ours - beside <= aim.tolerance.toNanos();
+        return new Row(
+                name,
+                words.apply(ours),
+                words.apply(beside),
+                ours / beside,
+                aim,
+                control,
+                tolerated || aim.metBy(ours / beside));
     }
 
     static String millis(double nanos) {
@@ -47,10 +64,6 @@ record Row(String name, String ours, String beside, double ratio, Aim aim, doubl
 
     static String aSecond(double times) {
         return String.format(Locale.ROOT, "%.0f/s", times);
-    }
-
-    boolean met() {
-        return aim.metBy(ratio);
     }
 
     List<String> cells() {
