@@ -1,127 +1,29 @@
 package org.hito.platform.web;
 
-import java.util.Map;
+import java.io.UncheckedIOException;
+import java.util.Properties;
+import org.springframework.core.io.ClassPathResource;
+import org.springframework.core.io.support.PropertiesLoaderUtils;
 
-/** Maps each status to the icon and colour of its badge, so that a status looks the same on every page. */
+/** Gives a status the same icon and colour on every page, as listed in {@code status-badges.properties}. */
 class StatusBadges {
-    private static final Badge PLAIN = new Badge("circle", "quiet");
 
-    private static final Map<String, Badge> BY_STATUS = Map.ofEntries(
-            Map.entry("DIRECTOR", new Badge("user-check", "brand")),
-            Map.entry("MONEY", new Badge("coins", "quiet")),
-            Map.entry("REGISTERED", new Badge("flag-3", "quiet")),
-            Map.entry("IN_CREATION", new Badge("route", "brand")),
-            Map.entry("ON_HOLD", new Badge("player-pause", "warm")),
-            Map.entry("OPERATING", new Badge("rocket", "good")),
-            Map.entry("CLOSED", new Badge("archive", "quiet")),
-            Map.entry("PENDING", new Badge("circle-dashed", "quiet")),
-            Map.entry("NOT_REACHED", new Badge("circle-minus", "quiet")),
-            Map.entry("SUBMITTED", new Badge("hourglass", "brand")),
-            Map.entry("APPROVED", new Badge("circle-check", "good")),
-            Map.entry("APPROVED_WITH_CONDITIONS", new Badge("rosette-discount-check", "good")),
-            Map.entry("CHOSEN", new Badge("circle-check", "good")),
-            Map.entry("NOT_CHOSEN", new Badge("circle-minus", "warm")),
-            Map.entry("RETURNED", new Badge("arrow-back-up", "warm")),
-            Map.entry("HELD", new Badge("player-pause", "warm")),
-            Map.entry("REJECTED", new Badge("circle-x", "bad")),
-            Map.entry("APPROVE", new Badge("circle-check", "good")),
-            Map.entry("APPROVE_WITH_CONDITIONS", new Badge("rosette-discount-check", "good")),
-            Map.entry("RETURN", new Badge("arrow-back-up", "warm")),
-            Map.entry("REJECT", new Badge("circle-x", "bad")),
-            Map.entry("ABSTAIN", new Badge("circle-minus", "quiet")),
-            Map.entry("NOT_CAST", new Badge("circle-dashed", "quiet")),
-            Map.entry("RECUSED", new Badge("hand-stop", "quiet")),
-            Map.entry("OPEN", new Badge("circle-dot", "brand")),
-            Map.entry("FINDING_OPEN", new Badge("circle-dot", "brand")),
-            Map.entry("FINDING_ANSWERED", new Badge("hourglass", "brand")),
-            Map.entry("FINDING_CLOSED", new Badge("circle-check", "good")),
-            Map.entry("DECIDED", new Badge("gavel", "good")),
-            Map.entry("ADJOURNED", new Badge("player-pause", "warm")),
-            Map.entry("LAPSED", new Badge("alarm", "warm")),
-            Map.entry("SHOWN", new Badge("hourglass", "brand")),
-            Map.entry("MET", new Badge("circle-check", "good")),
-            Map.entry("NOT_MET", new Badge("circle-x", "bad")),
-            Map.entry("NEEDS_JUDGEMENT", new Badge("scale", "brand")),
-            Map.entry("WAIVED", new Badge("circle-minus", "quiet")),
-            Map.entry("LEFT", new Badge("archive", "quiet")),
-            Map.entry("DROPPED", new Badge("archive", "quiet")),
-            Map.entry("FULFILLED", new Badge("circle-check", "good")),
-            Map.entry("LATE", new Badge("alarm", "warm")),
-            Map.entry("CONVENED", new Badge("calendar-event", "brand")),
-            Map.entry("UNDER_WAY", new Badge("circle-dot", "good")),
-            Map.entry("CANCELLED", new Badge("circle-x", "quiet")),
-            Map.entry("TO_COME", new Badge("circle-dashed", "quiet")),
-            Map.entry("BEING_VOTED", new Badge("circle-dot", "brand")),
-            Map.entry("HEARD", new Badge("circle-check", "good")),
-            Map.entry("NO_QUORUM", new Badge("users", "warm")),
-            Map.entry("LEFT_OUT", new Badge("circle-minus", "quiet")),
-            Map.entry("REQUESTED", new Badge("hourglass", "brand")),
-            Map.entry("NOT_ELIGIBLE", new Badge("circle-x", "warm")),
-            Map.entry("ENROLLED", new Badge("circle-check", "good")),
-            Map.entry("DECLINED", new Badge("circle-minus", "quiet")),
-            Map.entry("WAITING", new Badge("hourglass", "brand")),
-            Map.entry("SENT", new Badge("circle-check", "good")),
-            Map.entry("REFUSED", new Badge("circle-x", "bad")),
-            Map.entry("UNDELIVERED", new Badge("circle-x", "bad")),
-            Map.entry("ENABLED", new Badge("circle-check", "good")),
-            Map.entry("FAILING", new Badge("alert-triangle", "bad")),
-            Map.entry("PAUSED", new Badge("player-pause", "warm")),
-            Map.entry("DELIVERED", new Badge("circle-check", "good")),
-            Map.entry("FAILED", new Badge("circle-x", "bad")),
-            Map.entry("SIGNED", new Badge("rosette-discount-check", "good")),
-            Map.entry("UNSIGNED", new Badge("hourglass", "brand")),
-            Map.entry("ACTIVE", new Badge("circle-dot", "brand")),
-            Map.entry("KILLED", new Badge("circle-x", "bad")),
-            Map.entry("GO", new Badge("circle-check", "good")),
-            Map.entry("HOLD", new Badge("player-pause", "warm")),
-            Map.entry("RECYCLE", new Badge("arrow-back-up", "warm")),
-            Map.entry("KILL", new Badge("circle-x", "bad")),
-            Map.entry("ON_COURSE", new Badge("circle-check", "good")),
-            Map.entry("BEHIND", new Badge("alarm", "warm")),
-            Map.entry("OFF_COURSE", new Badge("alert-triangle", "bad")),
-            Map.entry("NO_DATA", new Badge("circle-dashed", "quiet")),
-            Map.entry("ON_TRACK", new Badge("circle-check", "good")),
-            Map.entry("AT_RISK", new Badge("alarm", "warm")),
-            Map.entry("OFF_TRACK", new Badge("alert-triangle", "bad")),
-            Map.entry("NOT_APPLICABLE", new Badge("circle-minus", "quiet")),
-            Map.entry("PLANNING", new Badge("pencil", "brand")),
-            Map.entry("REPORTED", new Badge("hourglass", "brand")),
-            Map.entry("PREPARED", new Badge("pencil", "quiet")),
-            Map.entry("TO_APPROVE", new Badge("hourglass", "brand")),
-            Map.entry("PUBLISHED", new Badge("circle-check", "good")),
-            Map.entry("REPLACED", new Badge("archive", "quiet")),
-            Map.entry("WITHDRAWN", new Badge("circle-x", "quiet")),
-            Map.entry("EXPIRED", new Badge("alarm", "warm")),
-            Map.entry("TAKEN_UP", new Badge("circle-check", "good")),
-            Map.entry("ANSWERED", new Badge("circle-check", "good")),
-            Map.entry("NOT_ANSWERED", new Badge("circle-minus", "quiet")),
-            Map.entry("RUNNING", new Badge("clock", "quiet")),
-            Map.entry("TO_TELL", new Badge("help-circle", "warm")),
-            Map.entry("KEPT", new Badge("circle-check", "good")),
-            Map.entry("PARTLY_KEPT", new Badge("circle-dot", "warm")),
-            Map.entry("NOT_KEPT", new Badge("circle-x", "bad")),
-            Map.entry("PAID", new Badge("circle-check", "good")),
-            Map.entry("NOT_YET", new Badge("circle-dashed", "quiet")),
-            Map.entry("FIRST_SALE", new Badge("flag-3", "brand")),
-            Map.entry("REGULAR", new Badge("trending-up", "good")),
-            Map.entry("ESTABLISHED", new Badge("building", "good")),
-            Map.entry("CALLED", new Badge("calendar-event", "brand")),
-            Map.entry("OVER", new Badge("hourglass", "warm")),
-            Map.entry("TOOK_PLACE", new Badge("circle-check", "good")),
-            Map.entry("CALLED_OFF", new Badge("circle-x", "quiet")),
-            Map.entry("INVITED", new Badge("hourglass", "quiet")),
-            Map.entry("COMING", new Badge("circle-check", "brand")),
-            Map.entry("NOT_COMING", new Badge("circle-minus", "quiet")),
-            Map.entry("CAME", new Badge("circle-check", "good")),
-            Map.entry("STAYED_AWAY", new Badge("circle-minus", "quiet")),
-            Map.entry("FORMING", new Badge("circle-dashed", "brand")),
-            Map.entry("ENDED", new Badge("archive", "quiet")),
-            Map.entry("DRAFT", new Badge("pencil", "quiet")));
-
-    /** @param tone one of good, brand, warm, bad, quiet: the suffix of the CSS class {@code badge-} */
+    /** @param tone the suffix of the CSS class {@code badge-} */
     record Badge(String icon, String tone) {}
 
+    private final Properties badges;
+
+    StatusBadges() {
+        try {
+            badges = PropertiesLoaderUtils.loadProperties(new ClassPathResource("status-badges.properties"));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
     public Badge of(String status) {
-        return BY_STATUS.getOrDefault(status.replaceFirst("^REQUEST_", ""), PLAIN);
+        String[] look = badges.getProperty(status.replaceFirst("^REQUEST_", ""), "circle quiet")
+                .split(" ", 2);
+        return new Badge(look[0], look[1]);
     }
 }
