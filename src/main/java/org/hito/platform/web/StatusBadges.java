@@ -1,5 +1,6 @@
 package org.hito.platform.web;
 
+import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Properties;
 import org.springframework.core.io.ClassPathResource;
