@@ -4,8 +4,8 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.util.Collections;
+import org.apache.commons.codec.digest.DigestUtils;
 import org.erdtman.jcs.JsonCanonicalizer;
-import org.hito.platform.Sha256;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.ObjectMapper;
 
@@ -34,7 +34,7 @@ final class HashChain {
     }
 
     static byte[] link(byte[] previous, String canonicalLeaf) {
-        MessageDigest digest = Sha256.digest();
+        MessageDigest digest = DigestUtils.getSha256Digest();
         digest.update(previous);
         return digest.digest(canonicalLeaf.getBytes(StandardCharsets.UTF_8));
     }

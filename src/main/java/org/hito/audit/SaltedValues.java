@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.hito.platform.Sha256;
+import org.apache.commons.codec.digest.DigestUtils;
 
 /**
  * Hashes each value of an audit entry with its own salt, so that one value can be erased and the others still be
@@ -36,13 +36,13 @@ final class SaltedValues {
 
     /** The SHA-256 over the hashes of all values. Each of those covers the value's salt, its name, a colon and its exact text. */
     static String commitment(byte[] salts, Map<String, String> values) {
-        MessageDigest all = Sha256.digest();
+        MessageDigest all = DigestUtils.getSha256Digest();
         hashes(salts, values).forEach(all::update);
         return HexFormat.of().formatHex(all.digest());
     }
 
     private static List<byte[]> hashes(byte[] salts, Map<String, String> values) {
-        MessageDigest one = Sha256.digest();
+        MessageDigest one = DigestUtils.getSha256Digest();
         List<byte[]> parts = parts(salts);
         List<byte[]> hashes = new ArrayList<>();
         for (Map.Entry<String, String> value : values.entrySet()) {

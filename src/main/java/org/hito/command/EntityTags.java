@@ -8,8 +8,8 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.apache.commons.codec.digest.DigestUtils;
 import org.hito.platform.CanonicalJson;
-import org.hito.platform.Sha256;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpHeaders;
 import org.springframework.stereotype.Component;
@@ -103,7 +103,8 @@ public class EntityTags {
     }
 
     private String hash(Object state) {
-        return Sha256.hex(CanonicalJson.of(json.valueToTree(List.of(state)))).substring(0, LENGTH);
+        return DigestUtils.sha256Hex(CanonicalJson.of(json.valueToTree(List.of(state))))
+                .substring(0, LENGTH);
     }
 
     private static List<String> ifMatch() {

@@ -11,7 +11,7 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.hito.platform.Sha256;
+import org.apache.commons.codec.digest.DigestUtils;
 import org.jspecify.annotations.Nullable;
 import org.springframework.web.context.request.RequestContextHolder;
 import org.springframework.web.context.request.ServletRequestAttributes;
@@ -106,7 +106,7 @@ public final class FormVersion {
     }
 
     private static String hash(String text, int length) {
-        return Sha256.hex(text).substring(0, length);
+        return DigestUtils.sha256Hex(text).substring(0, length);
     }
 
     /** Removes the differences that a trip through the browser causes: types, line ends, empty values and the order of choices. */

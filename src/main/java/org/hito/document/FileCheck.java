@@ -17,6 +17,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.stream.Stream;
+import org.apache.commons.codec.digest.DigestUtils;
 import org.apache.tika.Tika;
 import org.hito.document.format.Candidate;
 import org.hito.document.format.Inspection;
@@ -25,7 +26,6 @@ import org.hito.document.format.PdfCheck;
 import org.hito.document.format.XmlCheck;
 import org.hito.document.format.ZipCheck;
 import org.hito.platform.BadInput;
-import org.hito.platform.Sha256;
 import org.hito.platform.file.FileNames;
 import org.hito.platform.file.LegacyOfficeDetector;
 import org.hito.platform.file.OfficeFileValidator;
@@ -82,7 +82,7 @@ public class FileCheck {
      * @param content must return a new stream on each call
      */
     public CheckedFile accept(String fileName, InputStreamSource content) {
-        MessageDigest digest = Sha256.digest();
+        MessageDigest digest = DigestUtils.getSha256Digest();
         try (InputStream in = new DigestInputStream(content.getInputStream(), digest)) {
             long size = in.transferTo(OutputStream.nullOutputStream());
             if (size == 0) {

@@ -7,7 +7,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.function.Function;
 import java.util.regex.Pattern;
-import org.hito.platform.Sha256;
+import org.apache.commons.codec.digest.DigestUtils;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -71,7 +71,7 @@ public final class RowIds {
 
     /** The id of a row that stands for this text. */
     public static String from(String text) {
-        return fromHash(Sha256.hex(text));
+        return fromHash(DigestUtils.sha256Hex(text));
     }
 
     private static String fromHash(String hash) {

@@ -4,7 +4,7 @@ import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.SecureRandom;
 import java.util.Base64;
-import org.hito.platform.Sha256;
+import org.apache.commons.codec.digest.DigestUtils;
 
 /** Generates 256-bit random tokens and hashes them for storage. Their entropy makes a slow hash unnecessary. */
 public final class SecretToken {
@@ -21,7 +21,7 @@ public final class SecretToken {
     }
 
     public static byte[] hash(String token) {
-        return Sha256.digest().digest(token.getBytes(StandardCharsets.UTF_8));
+        return DigestUtils.getSha256Digest().digest(token.getBytes(StandardCharsets.UTF_8));
     }
 
     /** Compares in constant time. */

@@ -22,6 +22,7 @@ import java.util.TimeZone;
 import java.util.function.IntConsumer;
 import java.util.function.UnaryOperator;
 import java.util.logging.Level;
+import org.apache.commons.codec.digest.DigestUtils;
 import org.apache.pdfbox.cos.COSArray;
 import org.apache.pdfbox.cos.COSName;
 import org.apache.pdfbox.cos.COSString;
@@ -64,7 +65,7 @@ public class PdfPrinter {
     /** @param begun receives the zero-based number of each page when its rendering starts */
     public byte[] print(PdfSheet sheet, IntConsumer begun) {
         String page = templates.process(sheet.template(), new Context(sheet.language(), sheet.values()));
-        String all = Sha256.hex(sheet.id() + " " + sheet.at() + " " + sheet.archival() + " " + page);
+        String all = DigestUtils.sha256Hex(sheet.id() + " " + sheet.at() + " " + sheet.archival() + " " + page);
         return printed.get(all, () -> print(sheet, page, begun));
     }
 

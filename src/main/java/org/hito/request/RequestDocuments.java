@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import org.apache.commons.codec.digest.DigestUtils;
 import org.hito.audit.AuditEntry;
 import org.hito.audit.AuditLog;
 import org.hito.audit.AuditStream;
@@ -18,7 +19,6 @@ import org.hito.council.item.FrozenDocuments;
 import org.hito.document.DocumentView;
 import org.hito.document.FrozenFileReferences;
 import org.hito.platform.Rows;
-import org.hito.platform.Sha256;
 import org.hito.workflow.task.answer.DoneStep;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
@@ -66,7 +66,7 @@ class RequestDocuments implements FrozenDocuments, FrozenDocumentRenderer, Froze
                 .with("item", requestDocument.item().toString())
                 .with("number", requestDocument.number())
                 .with("submittedAt", requestDocument.at().toString())
-                .with("sha256", Sha256.hex(requestDocument.content())));
+                .with("sha256", DigestUtils.sha256Hex(requestDocument.content())));
     }
 
     /** Oldest first. */

@@ -8,6 +8,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Collectors;
+import org.apache.commons.codec.digest.DigestUtils;
 import org.hito.council.body.Bodies;
 import org.hito.council.item.FrozenText;
 import org.hito.council.item.ItemDocument;
@@ -17,7 +18,6 @@ import org.hito.council.item.Question;
 import org.hito.council.item.TitleTemplates;
 import org.hito.council.round.matter.OpenItem;
 import org.hito.initiative.Initiatives;
-import org.hito.platform.Sha256;
 import org.hito.platform.StateConflict;
 import org.hito.workflow.task.answer.DoneStep;
 import org.hito.workflow.task.answer.StepAnswers;
@@ -86,7 +86,7 @@ public class SubmitRequestToCouncil implements TitleTemplates {
                 List.of(new ItemDocument(
                         text(PAPER, request.reference()),
                         RequestDocument.path(request.id(), number),
-                        Sha256.hex(content))),
+                        DigestUtils.sha256Hex(content))),
                 List.of(),
                 request.requester()));
         documents.add(

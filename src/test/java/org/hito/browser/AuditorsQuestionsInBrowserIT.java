@@ -11,11 +11,11 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import org.apache.commons.codec.digest.DigestUtils;
 import org.hito.assurance.proof.UnpackedProof;
 import org.hito.browser.Visitor.Screen;
 import org.hito.journey.ApiClient;
 import org.hito.platform.CommunityCalendar;
-import org.hito.platform.Sha256;
 import org.hito.testing.As;
 import org.hito.testing.AtDepth;
 import org.hito.testing.Depth;
@@ -269,7 +269,7 @@ class AuditorsQuestionsInBrowserIT {
         Locator made = auditor.page.locator("#kept a[download]");
         assertThat(made).isVisible(new IsVisibleOptions().setTimeout(PATIENCE));
         byte[] zip = take("Descargar");
-        assertThat(auditor.text()).contains(Sha256.hex(zip));
+        assertThat(auditor.text()).contains(DigestUtils.sha256Hex(zip));
         return zip;
     }
 

@@ -9,7 +9,7 @@ import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.zip.CRC32;
-import org.hito.platform.Sha256;
+import org.apache.commons.codec.digest.DigestUtils;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -51,6 +51,6 @@ class LifecyclePictureTest {
         String labels = Files.readAllLines(LABELS).stream()
                 .filter(it -> it.startsWith("initiative-lifecycle") && !it.contains(".documentation="))
                 .collect(joining("\n"));
-        return "tEXtSource\0" + Sha256.hex(Files.readString(MODEL) + labels);
+        return "tEXtSource\0" + DigestUtils.sha256Hex(Files.readString(MODEL) + labels);
     }
 }

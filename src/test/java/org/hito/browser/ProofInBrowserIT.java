@@ -8,9 +8,9 @@ import com.microsoft.playwright.assertions.LocatorAssertions.ContainsTextOptions
 import com.microsoft.playwright.assertions.LocatorAssertions.IsVisibleOptions;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.apache.commons.codec.digest.DigestUtils;
 import org.hito.assurance.proof.UnpackedProof;
 import org.hito.browser.Visitor.Screen;
-import org.hito.platform.Sha256;
 import org.hito.testing.As;
 import org.hito.testing.AtDepth;
 import org.hito.testing.Depth;
@@ -56,10 +56,11 @@ class ProofInBrowserIT {
             Locator taken = auditor.page.locator("#kept a[download]");
             assertThat(taken).isVisible(new IsVisibleOptions().setTimeout(PATIENCE));
             byte[] zip = auditor.file(String.valueOf(taken.getAttribute("href")));
-            assertThat(auditor.text()).contains(Sha256.hex(zip));
+            assertThat(auditor.text()).contains(DigestUtils.sha256Hex(zip));
             auditor.assertNoPageProblems();
             proof = UnpackedProof.of(zip, folder);
-            assertThat(auditor.text()).contains(Sha256.hex(Files.readAllBytes(folder.resolve("Verify.java"))));
+            assertThat(auditor.text())
+                    .contains(DigestUtils.sha256Hex(Files.readAllBytes(folder.resolve("Verify.java"))));
         }
         try (Visitor outsider = new Visitor(port, Screen.DESK)) {
             outsider.page.navigate(folder.resolve("index.html").toUri().toString());
@@ -81,10 +82,11 @@ class ProofInBrowserIT {
             Locator taken = auditor.page.locator("#kept a[download]");
             assertThat(taken).isVisible(new IsVisibleOptions().setTimeout(PATIENCE));
             byte[] zip = auditor.file(String.valueOf(taken.getAttribute("href")));
-            assertThat(auditor.text()).contains(Sha256.hex(zip));
+            assertThat(auditor.text()).contains(DigestUtils.sha256Hex(zip));
             auditor.assertNoPageProblems();
             UnpackedProof.of(zip, folder);
-            assertThat(auditor.text()).contains(Sha256.hex(Files.readAllBytes(folder.resolve("Verify.java"))));
+            assertThat(auditor.text())
+                    .contains(DigestUtils.sha256Hex(Files.readAllBytes(folder.resolve("Verify.java"))));
         }
         try (Visitor outsider = new Visitor(port, Screen.DESK)) {
             outsider.page.navigate(folder.resolve("check.html").toUri().toString());

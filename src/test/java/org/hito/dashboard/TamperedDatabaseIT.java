@@ -20,6 +20,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
+import org.apache.commons.codec.digest.DigestUtils;
 import org.apache.pdfbox.Loader;
 import org.apache.pdfbox.text.PDFTextStripper;
 import org.hito.assurance.proof.UnpackedProof;
@@ -35,7 +36,6 @@ import org.hito.audit.SecondInstance;
 import org.hito.audit.record.PastRecordCheck;
 import org.hito.audit.record.SearchIndexCheck;
 import org.hito.platform.Cursor;
-import org.hito.platform.Sha256;
 import org.hito.testing.Answer;
 import org.hito.testing.As;
 import org.hito.testing.AtDepth;
@@ -402,7 +402,7 @@ class TamperedDatabaseIT {
         checkpoints.make();
 
         String seq = asOwner(List.of(), "SELECT seq FROM audit_stream WHERE name = 'system'");
-        String key = Sha256.hex(Base64.getDecoder()
+        String key = DigestUtils.sha256Hex(Base64.getDecoder()
                         .decode(Files.readAllLines(folder.resolve("checkpoints/signing.key"))
                                 .get(1)))
                 .substring(0, 12);

@@ -9,7 +9,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Random;
 import java.util.UUID;
-import org.hito.platform.Sha256;
+import org.apache.commons.codec.digest.DigestUtils;
 import org.hito.platform.database.StoredBytes;
 import org.hito.testing.TestPostgres;
 import org.junit.jupiter.api.AfterAll;
@@ -74,16 +74,18 @@ class FileDownloadTest {
         byte[] content = store(3 * SLICE);
         StoredBytes stored = StoredBytes.of(jdbc, TABLE, id);
         ByteArrayOutputStream received = new ByteArrayOutputStream();
-        assertThat(stored.sha256()).isEqualTo(Sha256.hex(content));
+        assertThat(stored.sha256()).isEqualTo(DigestUtils.sha256Hex(content));
         flipByte(SLICE + 1);
 
-        assertThat(stored.writeVerified(Sha256.hex(content), received)).isFalse();
+        assertThat(stored.writeVerified(DigestUtils.sha256Hex(content), received))
+                .isFalse();
 
         assertThat(received.size()).isLessThan(content.length);
     }
 
     private FileDownload download(byte[] uploaded) {
-        return new FileDownload("a.pdf", "application/pdf", Sha256.hex(uploaded), StoredBytes.of(jdbc, TABLE, id));
+        return new FileDownload(
+                "a.pdf", "application/pdf", DigestUtils.sha256Hex(uploaded), StoredBytes.of(jdbc, TABLE, id));
     }
 
     private byte[] store(int length) {

@@ -30,11 +30,11 @@ import java.util.stream.IntStream;
 import java.util.zip.Deflater;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
+import org.apache.commons.codec.digest.DigestUtils;
 import org.hito.HitoApplication;
 import org.hito.creation.phase.CreationFixture;
 import org.hito.creation.phase.CreationFixture.Stage;
 import org.hito.identity.token.Tokens;
-import org.hito.platform.Sha256;
 import org.hito.testing.AtDepth;
 import org.hito.testing.ChildJvm;
 import org.hito.testing.Depth;
@@ -233,7 +233,7 @@ class LargeFilesIT {
     }
 
     private static String sha256(InputStream content) throws IOException {
-        MessageDigest digest = Sha256.digest();
+        MessageDigest digest = DigestUtils.getSha256Digest();
         try (InputStream in = new DigestInputStream(content, digest)) {
             in.transferTo(OutputStream.nullOutputStream());
         }

@@ -21,6 +21,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.apache.commons.codec.digest.DigestUtils;
 import org.hito.assurance.search.AuditSearch;
 import org.hito.audit.AuditStream;
 import org.hito.audit.History;
@@ -36,7 +37,6 @@ import org.hito.platform.CurrentUser;
 import org.hito.platform.PageLimit;
 import org.hito.platform.PageOf;
 import org.hito.platform.ProblemException;
-import org.hito.platform.Sha256;
 import org.hito.testing.Answer;
 import org.hito.testing.As;
 import org.hito.testing.AtDepth;
@@ -462,7 +462,8 @@ class DemonstrationAuditTextIT {
                 () -> IntStream.range(0, all.size())
                         .filter(at -> at % Depth.of(24, 4) == first)
                         .mapToObj(all::get)
-                        .map(it -> Collections.min(it, Comparator.comparing(one -> Sha256.hex(one.sentence())))
+                        .map(it -> Collections.min(
+                                        it, Comparator.comparing(one -> DigestUtils.sha256Hex(one.sentence())))
                                 .sentence())
                         .filter(it -> !isFound(it))
                         .toList());

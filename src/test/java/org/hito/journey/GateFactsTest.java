@@ -17,8 +17,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.apache.commons.codec.digest.DigestUtils;
 import org.hito.audit.AuditStream;
-import org.hito.platform.Sha256;
 import org.hito.project.gate.ReassignGates;
 import org.hito.testing.Answer;
 import org.hito.testing.AtDepth;
@@ -415,7 +415,7 @@ class GateFactsTest extends ProjectJourney {
         assertThat(drawn.path("among").asInt()).isEqualTo(all.size());
         assertThat(drawn.path("items").valueStream().map(GateFactsTest::key))
                 .containsExactlyElementsOf(all.stream()
-                        .sorted(Comparator.comparing(it -> Sha256.hex("acta:" + it)))
+                        .sorted(Comparator.comparing(it -> DigestUtils.sha256Hex("acta:" + it)))
                         .limit(5)
                         .toList());
         client.get("director", sample).must(403);

@@ -17,9 +17,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
+import org.apache.commons.codec.digest.DigestUtils;
 import org.assertj.core.groups.Tuple;
 import org.hito.audit.record.PastRecordCheck;
-import org.hito.platform.Sha256;
 import org.hito.testing.WebhookReceiver;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -209,7 +209,7 @@ abstract class ReleasedIntegrations extends ReleasedData {
 
         assertThat(printed)
                 .startsWith(number + " ")
-                .endsWith(Sha256.hex(checkpoint.path("statement").asString()));
+                .endsWith(DigestUtils.sha256Hex(checkpoint.path("statement").asString()));
     }
 
     @Test

@@ -4,9 +4,9 @@ import com.zaxxer.hikari.HikariDataSource;
 import java.nio.file.Path;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
+import org.apache.commons.codec.digest.DigestUtils;
 import org.hito.audit.Difference;
 import org.hito.audit.RestoredAuditLog;
-import org.hito.platform.Sha256;
 import org.hito.platform.backup.BackupFailed;
 import org.hito.platform.backup.BackupFile;
 import org.hito.platform.backup.BackupManifest;
@@ -19,7 +19,7 @@ import org.springframework.core.env.ConfigurableEnvironment;
 /** Restores a backup into a temporary server in the data folder, and verifies its audit log, records and evidence files. */
 final class CheckBackup {
 
-    private static final String EMPTY_FILE = Sha256.hex(new byte[0]);
+    private static final String EMPTY_FILE = DigestUtils.sha256Hex(new byte[0]);
 
     private final ConfigurableEnvironment environment;
 

@@ -2,7 +2,7 @@ package org.hito.assurance.proof;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import org.hito.platform.Sha256;
+import org.apache.commons.codec.digest.DigestUtils;
 import org.springframework.core.io.ClassPathResource;
 
 /** The static files included in every proof (a ZIP file that auditors verify offline). */
@@ -27,6 +27,6 @@ enum BundledProofFile {
     }
 
     String sha256() {
-        return Sha256.hex(content);
+        return DigestUtils.sha256Hex(content);
     }
 }

@@ -17,9 +17,9 @@ import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import org.apache.commons.codec.digest.DigestUtils;
 import org.hito.identity.erasure.DataErased;
 import org.hito.identity.erasure.ErasureHistory;
-import org.hito.platform.Sha256;
 import org.hito.platform.WaitLimit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -139,7 +139,7 @@ public class PreparedProofs {
             Path file = Files.createTempFile("hito-proof", ".zip");
             file.toFile().deleteOnExit();
             try (OutputStream out = Files.newOutputStream(file);
-                    DigestOutputStream hashed = new DigestOutputStream(out, Sha256.digest())) {
+                    DigestOutputStream hashed = new DigestOutputStream(out, DigestUtils.getSha256Digest())) {
                 proof.writeTo(hashed, percent -> shelf.put(key, PreparedProof.making(proof.name(), since, percent)));
                 String sha256 =
                         HexFormat.of().formatHex(hashed.getMessageDigest().digest());

@@ -11,12 +11,12 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.apache.commons.codec.digest.DigestUtils;
 import org.hito.council.item.FrozenDocumentRenderer;
 import org.hito.council.item.FrozenDocuments;
 import org.hito.council.item.ItemTitles;
 import org.hito.council.round.RoundList;
 import org.hito.platform.Ids;
-import org.hito.platform.Sha256;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -169,7 +169,7 @@ class ProofSubmittedDocuments {
                     files,
                     language);
         } catch (RuntimeException unreadable) {
-            if (Sha256.hex(texts.text(address).orElse("")).equals(found.sha256)) {
+            if (DigestUtils.sha256Hex(texts.text(address).orElse("")).equals(found.sha256)) {
                 throw unreadable;
             }
             LOG.warn(

@@ -11,7 +11,7 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
-import org.hito.platform.Sha256;
+import org.apache.commons.codec.digest.DigestUtils;
 
 /**
  * Writes the ZIP archive of a proof, which auditors verify offline, ending with a list of the files' hashes. The same files
@@ -40,7 +40,7 @@ final class ProofZip {
 
     void add(String path, Content content) throws IOException {
         begin(path);
-        DigestOutputStream hashed = new DigestOutputStream(zip, Sha256.digest());
+        DigestOutputStream hashed = new DigestOutputStream(zip, DigestUtils.getSha256Digest());
         content.to(hashed);
         zip.closeEntry();
         hashes.put(path, HexFormat.of().formatHex(hashed.getMessageDigest().digest()));

@@ -2,8 +2,8 @@ package org.hito.assurance.search;
 
 import java.time.LocalDate;
 import java.util.Locale;
+import org.apache.commons.codec.digest.DigestUtils;
 import org.hito.platform.BadInput;
-import org.hito.platform.Sha256;
 
 /**
  * What an auditor's sample is drawn from.
@@ -40,6 +40,6 @@ public record SampleCriteria(Subject subject, String seed, int size, LocalDate f
 
     /** The SHA-256 (hex) of {@code seed:id}. */
     String hash(Object id) {
-        return Sha256.hex(seed + ":" + id);
+        return DigestUtils.sha256Hex(seed + ":" + id);
     }
 }

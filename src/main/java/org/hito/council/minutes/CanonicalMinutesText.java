@@ -1,8 +1,8 @@
 package org.hito.council.minutes;
 
 import java.io.IOException;
+import org.apache.commons.codec.digest.DigestUtils;
 import org.erdtman.jcs.JsonCanonicalizer;
-import org.hito.platform.Sha256;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -32,6 +32,6 @@ public class CanonicalMinutesText {
     }
 
     public String digest(MinutesText text) {
-        return Sha256.hex(write(text));
+        return DigestUtils.sha256Hex(write(text));
     }
 }

@@ -11,6 +11,7 @@ import static org.hito.audit.record.RetentionClass.DECISIONS;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.apache.commons.codec.digest.DigestUtils;
 import org.hito.audit.Comparison;
 import org.hito.audit.Comparison.Rows;
 import org.hito.audit.record.AuditedRows;
@@ -21,7 +22,6 @@ import org.hito.audit.record.RecordType;
 import org.hito.audit.record.Searchable;
 import org.hito.council.CouncilAuditEvents;
 import org.hito.platform.CanonicalJson;
-import org.hito.platform.Sha256;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.json.JsonMapper;
@@ -240,6 +240,6 @@ class MinutesRecords implements RecordDeclaration {
     }
 
     private String digest(@Nullable Object text) {
-        return text == null ? "" : Sha256.hex(CanonicalJson.of(json.valueToTree(text)));
+        return text == null ? "" : DigestUtils.sha256Hex(CanonicalJson.of(json.valueToTree(text)));
     }
 }

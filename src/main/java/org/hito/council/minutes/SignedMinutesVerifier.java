@@ -2,10 +2,10 @@ package org.hito.council.minutes;
 
 import java.util.Map;
 import java.util.Optional;
+import org.apache.commons.codec.digest.DigestUtils;
 import org.hito.audit.AuditStream;
 import org.hito.audit.History;
 import org.hito.council.CouncilAuditEvents;
-import org.hito.platform.Sha256;
 import org.springframework.stereotype.Component;
 
 /** Checks the stored PDF of signed minutes against the hash that was logged at the second signature. */
@@ -31,7 +31,7 @@ public class SignedMinutesVerifier {
                         minutes.id().toString())
                 .flatMap(it -> Optional.ofNullable(it.data()))
                 .flatMap(it -> Optional.ofNullable(it.get(FIELDS.getOrDefault(language, ""))))
-                .map(Sha256.hex(pdfBytes)::equals)
+                .map(DigestUtils.sha256Hex(pdfBytes)::equals)
                 .orElse(true);
     }
 }

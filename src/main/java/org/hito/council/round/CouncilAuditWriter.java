@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
+import org.apache.commons.codec.digest.DigestUtils;
 import org.hito.audit.AuditEntry;
 import org.hito.audit.AuditLog;
 import org.hito.audit.AuditStream;
@@ -25,7 +26,6 @@ import org.hito.council.rule.Tally;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
 import org.hito.initiative.Initiatives;
-import org.hito.platform.Sha256;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
@@ -106,7 +106,7 @@ public class CouncilAuditWriter {
                 .with("ruleVersion", round.ruleVersion())
                 .with("secondCall", round.isSecondCall())
                 .with("inSession", round.call().inSession())
-                .with("textHash", Sha256.hex(round.text()))
+                .with("textHash", DigestUtils.sha256Hex(round.text()))
                 .with("openedAt", round.openedAt().toString())
                 .with("deadline", round.deadline().toString())
                 .with("possible", sentences(round.explanation().sentences()));

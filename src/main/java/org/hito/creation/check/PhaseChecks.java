@@ -4,13 +4,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import org.apache.commons.codec.digest.DigestUtils;
 import org.hito.audit.AuditEntry;
 import org.hito.audit.AuditLog;
 import org.hito.audit.AuditStream;
 import org.hito.audit.SharedAuditEvents;
 import org.hito.council.rule.RuleMessage;
 import org.hito.initiative.Phase;
-import org.hito.platform.Sha256;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.json.JsonMapper;
@@ -55,7 +55,7 @@ public class PhaseChecks {
                 .with("phase", phase.name())
                 .with("round", round)
                 .with("met", check.met())
-                .with("sha256", Sha256.hex(finding))
+                .with("sha256", DigestUtils.sha256Hex(finding))
                 .with("inputs", inputs)
                 .with("rules", check.rules())
                 .with("reasons", check.reasons().stream().map(RuleMessage::key).toList())

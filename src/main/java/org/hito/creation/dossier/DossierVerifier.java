@@ -2,11 +2,11 @@ package org.hito.creation.dossier;
 
 import java.util.Set;
 import java.util.UUID;
+import org.apache.commons.codec.digest.DigestUtils;
 import org.hito.audit.AuditStream;
 import org.hito.audit.History;
 import org.hito.audit.SharedAuditEvents;
 import org.hito.document.FileIntegrityCheck;
-import org.hito.platform.Sha256;
 import org.hito.workflow.task.answer.FormEntry;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.JsonNode;
@@ -32,7 +32,7 @@ public class DossierVerifier {
 
     /** @param changed its files that have been altered */
     boolean intact(FrozenDossier dossier, Set<String> changed) {
-        String sha256 = Sha256.hex(dossier.content());
+        String sha256 = DigestUtils.sha256Hex(dossier.content());
         return changed.isEmpty()
                 && sha256.equals(dossier.sha256())
                 && history.find(

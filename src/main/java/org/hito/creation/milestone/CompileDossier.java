@@ -4,6 +4,7 @@ import java.time.Clock;
 import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
+import org.apache.commons.codec.digest.DigestUtils;
 import org.hito.audit.AuditEntry;
 import org.hito.audit.AuditLog;
 import org.hito.audit.AuditStream;
@@ -23,7 +24,6 @@ import org.hito.initiative.Initiatives;
 import org.hito.initiative.Phase;
 import org.hito.organisation.register.ParticipantRegister;
 import org.hito.platform.CanonicalJson;
-import org.hito.platform.Sha256;
 import org.hito.platform.StateConflict;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
@@ -105,7 +105,7 @@ public class CompileDossier {
         ObjectNode compiled =
                 reopening == null ? content.of(initiative, phase, round) : content.unchanged(initiative, phase, round);
         String canonical = CanonicalJson.of(compiled);
-        String sha256 = Sha256.hex(canonical);
+        String sha256 = DigestUtils.sha256Hex(canonical);
         String text = milestoneItemTexts.of(compiled);
         if (reopening != null) {
             text = milestoneItemTexts.reopened(reopening) + "\n" + text;

@@ -2,9 +2,9 @@ package org.hito.creation.revision;
 
 import java.util.List;
 import java.util.stream.Collectors;
+import org.apache.commons.codec.digest.DigestUtils;
 import org.hito.platform.CanonicalJson;
 import org.hito.platform.InvalidData;
-import org.hito.platform.Sha256;
 import org.hito.workflow.step.StepDraft;
 
 /**
@@ -37,7 +37,7 @@ public record DraftedStep(
 
     /** Identifies the answers of these steps, so that a submission can say which ones its sender has seen. */
     public static String version(List<DraftedStep> steps) {
-        return Sha256.hex(steps.stream()
+        return DigestUtils.sha256Hex(steps.stream()
                 .map(it -> it.form() + CanonicalJson.of(it.content.data()))
                 .collect(Collectors.joining()));
     }

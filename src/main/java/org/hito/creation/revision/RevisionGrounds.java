@@ -2,13 +2,13 @@ package org.hito.creation.revision;
 
 import java.util.Objects;
 import java.util.Optional;
+import org.apache.commons.codec.digest.DigestUtils;
 import org.hito.command.Target;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.Initiatives;
 import org.hito.initiative.TeamRole;
 import org.hito.platform.Permission;
-import org.hito.platform.Sha256;
 import org.hito.platform.idempotency.Idempotency;
 import org.hito.workflow.task.command.TextDrafts;
 import org.hito.workflow.task.command.TextDrafts.TextDraft;
@@ -30,7 +30,7 @@ public class RevisionGrounds {
 
     /** Identifies the text with which a page began, or which it last saved. */
     public static String base(String text) {
-        return Sha256.hex(text.replace("\r\n", "\n"));
+        return DigestUtils.sha256Hex(text.replace("\r\n", "\n"));
     }
 
     public Permission permission(StrategyRevision revision) {

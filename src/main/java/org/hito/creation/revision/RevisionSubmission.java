@@ -2,7 +2,7 @@ package org.hito.creation.revision;
 
 import java.time.Instant;
 import java.util.UUID;
-import org.hito.platform.Sha256;
+import org.apache.commons.codec.digest.DigestUtils;
 
 /**
  * An unchangeable copy of a revision, as it was submitted to the council.
@@ -21,6 +21,6 @@ public record RevisionSubmission(UUID initiative, UUID revision, int number, UUI
     }
 
     public String sha256() {
-        return Sha256.hex(content);
+        return DigestUtils.sha256Hex(content);
     }
 }

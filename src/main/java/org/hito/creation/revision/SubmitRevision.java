@@ -4,6 +4,7 @@ import io.swagger.v3.oas.annotations.media.Schema;
 import java.time.Clock;
 import java.util.List;
 import java.util.UUID;
+import org.apache.commons.codec.digest.DigestUtils;
 import org.hito.command.CommandRoute;
 import org.hito.command.InputCheck;
 import org.hito.command.InputCommand;
@@ -15,7 +16,6 @@ import org.hito.initiative.Initiatives;
 import org.hito.platform.CanonicalJson;
 import org.hito.platform.Permission;
 import org.hito.platform.PlausibilityWarnings;
-import org.hito.platform.Sha256;
 import org.hito.platform.StateConflict;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.annotation.Order;
@@ -124,7 +124,8 @@ public class SubmitRevision implements InputCommand<StrategyRevision, SubmitRevi
         }
         int number = submissions.of(revision).size() + 1;
         String frozen = CanonicalJson.of(json.valueToTree(content));
-        UUID item = putToVote.execute(questions.of(initiative, revision, number, content, Sha256.hex(frozen)));
+        UUID item =
+                putToVote.execute(questions.of(initiative, revision, number, content, DigestUtils.sha256Hex(frozen)));
         writer.submit(
                 revision,
                 new RevisionSubmission(initiative.id(), revision.id(), number, item, frozen, clock.instant()));

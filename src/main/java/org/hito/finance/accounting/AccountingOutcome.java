@@ -8,13 +8,13 @@ import java.util.TreeMap;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.apache.commons.codec.digest.DigestUtils;
 import org.hito.finance.accounting.AccountingReport.BalanceCheck;
 import org.hito.finance.accounting.AccountingReport.LeftOutRow;
 import org.hito.finance.accounting.AccountingReport.ReportedRow;
 import org.hito.finance.accounting.AccountingReport.RowOutcome;
 import org.hito.finance.ledger.Spendings;
 import org.hito.platform.ApiWarning;
-import org.hito.platform.Sha256;
 import org.hito.spreadsheet.mapping.ImportWarning;
 import org.hito.spreadsheet.mapping.Message;
 import org.hito.spreadsheet.mapping.Question;
@@ -135,7 +135,7 @@ final class AccountingOutcome {
     }
 
     private String digest() {
-        return Sha256.hex(written.added().stream()
+        return DigestUtils.sha256Hex(written.added().stream()
                 .map(it -> it.values() + " "
                         + it.doubts().stream().map(ApiWarning::code).toList())
                 .collect(Collectors.joining("\n")));

@@ -10,9 +10,9 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.apache.commons.codec.digest.DigestUtils;
 import org.hito.finance.accounting.FileRow.Role;
 import org.hito.form.typed.DateRange;
-import org.hito.platform.Sha256;
 import org.hito.spreadsheet.mapping.MappedSheet;
 import org.hito.spreadsheet.table.IgnoredPart;
 import org.hito.spreadsheet.table.Sheet;
@@ -58,7 +58,7 @@ final class FileRows {
         Map<String, Integer> seen = new HashMap<>();
         roles.forEach((line, role) -> {
             String content = content(line);
-            rows.add(row(line, role, Sha256.hex(content + seen.merge(content, 1, Integer::sum))));
+            rows.add(row(line, role, DigestUtils.sha256Hex(content + seen.merge(content, 1, Integer::sum))));
         });
     }
 

@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.hito.platform.Sha256;
+import org.apache.commons.codec.digest.DigestUtils;
 import org.hito.spreadsheet.mapping.Answers;
 import org.hito.spreadsheet.mapping.ColumnChoice;
 import org.hito.spreadsheet.mapping.ImportField;
@@ -149,6 +149,6 @@ final class RememberedAnswers {
     }
 
     private static String valueKey(RowGroups groups, String value) {
-        return VALUE + Sha256.hex(groups.key() + " " + value);
+        return VALUE + DigestUtils.sha256Hex(groups.key() + " " + value);
     }
 }

@@ -9,12 +9,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.apache.commons.codec.digest.DigestUtils;
 import org.hito.finance.accounting.FundingSourceMatcher.Named;
 import org.hito.finance.accounting.FundingSourceMatcher.Pledge;
 import org.hito.finance.accounting.FundingSourceMatcher.Source;
 import org.hito.finance.ledger.Movement;
 import org.hito.platform.NameNormaliser;
-import org.hito.platform.Sha256;
 import org.hito.spreadsheet.mapping.MappedSheet;
 import org.hito.spreadsheet.mapping.Message;
 import org.hito.spreadsheet.mapping.NotationQuestions;
@@ -142,7 +142,7 @@ final class RowSources {
 
     private Optional<Source> ask(
             FileRow row, String written, List<Pledge> candidates, AccountingRowException unanswered) {
-        String subject = Sha256.hex(NameNormaliser.of(written)).substring(0, KEY_LENGTH);
+        String subject = DigestUtils.sha256Hex(NameNormaliser.of(written)).substring(0, KEY_LENGTH);
         String given = sheet.answers().get(sheet.answerKey(SOURCE, subject));
         Optional<Source> recorded = recorded(row);
         if (recorded.isPresent() && (given == null || given.equals(EACH))) {

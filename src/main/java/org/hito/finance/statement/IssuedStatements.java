@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.function.Function;
+import org.apache.commons.codec.digest.DigestUtils;
 import org.hito.annulment.Annulments;
 import org.hito.audit.AuditLog;
 import org.hito.finance.FinanceAuditEvents;
@@ -17,7 +18,6 @@ import org.hito.platform.Ids;
 import org.hito.platform.NotFound;
 import org.hito.platform.PageOf;
 import org.hito.platform.Rows;
-import org.hito.platform.Sha256;
 import org.hito.platform.database.StoredBytes;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -131,7 +131,8 @@ public class IssuedStatements {
     /** Stores a statement with a file in each format, and writes its audit entry. */
     @Transactional(propagation = Propagation.MANDATORY)
     public IssuedStatement add(Draft draft, Map<StatementFormat, byte[]> files) {
-        Function<StatementFormat, String> hash = format -> Sha256.hex(Objects.requireNonNull(files.get(format)));
+        Function<StatementFormat, String> hash =
+                format -> DigestUtils.sha256Hex(Objects.requireNonNull(files.get(format)));
         IssuedStatement issued = new IssuedStatement(
                 UUID.randomUUID(),
                 draft.number(),
@@ -156,7 +157,7 @@ public class IssuedStatements {
                 .update());
         auditLog.record(StatementRecords.TYPE
                 .entry(FinanceAuditEvents.STATEMENT_ISSUED, issued)
-                .with(StatementRecords.FIGURES_HASH, Sha256.hex(figures + reported)));
+                .with(StatementRecords.FIGURES_HASH, DigestUtils.sha256Hex(figures + reported)));
         return issued;
     }
 

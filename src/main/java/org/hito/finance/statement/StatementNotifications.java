@@ -7,11 +7,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.stream.Stream;
+import org.apache.commons.codec.digest.DigestUtils;
 import org.hito.finance.period.MoneyChanged;
 import org.hito.initiative.TeamRole;
 import org.hito.initiative.event.MarkedAsTrial;
 import org.hito.platform.Rows;
-import org.hito.platform.Sha256;
 import org.hito.workflow.task.pending.InAppNotifications;
 import org.springframework.context.event.EventListener;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -80,7 +80,7 @@ public class StatementNotifications {
                 wanted.add(Map.of(
                         "name", funder.name(),
                         "path", "/actors/" + funder.id() + "/statement?initiative=" + initiative,
-                        "digest", Sha256.hex(found.toString())));
+                        "digest", DigestUtils.sha256Hex(found.toString())));
             }
         }
         List<String> team = Stream.of(TeamRole.DIRECTOR, TeamRole.PROFESSIONAL, TeamRole.SECRETARY)

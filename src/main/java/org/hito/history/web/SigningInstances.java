@@ -5,10 +5,10 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Base64;
 import java.util.List;
+import org.apache.commons.codec.digest.DigestUtils;
 import org.hito.audit.Checkpoints;
 import org.hito.audit.Checkpoints.Signer;
 import org.hito.history.AuditNames;
-import org.hito.platform.Sha256;
 import org.springframework.stereotype.Component;
 
 /**
@@ -65,7 +65,8 @@ public class SigningInstances {
     private Instance toInstance(Signer met) {
         return new Instance(
                 own(met),
-                Sha256.hex(Base64.getDecoder().decode(met.publicKey())).substring(0, DIGITS),
+                DigestUtils.sha256Hex(Base64.getDecoder().decode(met.publicKey()))
+                        .substring(0, DIGITS),
                 met.since(),
                 names.ofStream(met.stream()),
                 met.seq(),

@@ -13,11 +13,11 @@ import java.util.Optional;
 import javax.imageio.ImageIO;
 import javax.imageio.ImageReader;
 import javax.imageio.stream.ImageInputStream;
+import org.apache.commons.codec.digest.DigestUtils;
 import org.hito.platform.BadInput;
 import org.hito.platform.Colour;
 import org.hito.platform.CommunityProfile;
 import org.hito.platform.Rendering;
-import org.hito.platform.Sha256;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
 
@@ -67,7 +67,7 @@ public class Logos {
             throw new BadInput("problem.setting-logo-bright");
         }
         byte[] content = png(logo);
-        String name = Sha256.hex(content).substring(0, 12) + ".png";
+        String name = DigestUtils.sha256Hex(content).substring(0, 12) + ".png";
         table.store(name, content);
         return name;
     }

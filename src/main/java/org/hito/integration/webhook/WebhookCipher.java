@@ -3,7 +3,6 @@ package org.hito.integration.webhook;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
-import java.security.MessageDigest;
 import java.security.SecureRandom;
 import java.util.Arrays;
 import java.util.Base64;
@@ -12,6 +11,7 @@ import java.util.UUID;
 import javax.crypto.Cipher;
 import javax.crypto.spec.GCMParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
+import org.apache.commons.codec.digest.DigestUtils;
 import org.hito.platform.startup.StartupRefused;
 import org.springframework.stereotype.Component;
 
@@ -102,8 +102,7 @@ class WebhookCipher {
     }
 
     private static Cipher cipher(int mode, String key, UUID webhook, byte[] nonce) throws GeneralSecurityException {
-        byte[] keyBytes =
-                MessageDigest.getInstance("SHA-256").digest(key.strip().getBytes(StandardCharsets.UTF_8));
+        byte[] keyBytes = DigestUtils.sha256(key.strip());
         Cipher cipher = Cipher.getInstance("AES/GCM/NoPadding");
         cipher.init(mode, new SecretKeySpec(keyBytes, "AES"), new GCMParameterSpec(TAG_BITS, nonce));
         cipher.updateAAD(webhook.toString().getBytes(StandardCharsets.UTF_8));

@@ -11,9 +11,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.apache.commons.codec.digest.DigestUtils;
 import org.hito.form.FormSchema;
 import org.hito.form.FormTexts;
-import org.hito.platform.Sha256;
 import org.hito.workflow.region.RegionTranslations;
 import org.hito.workflow.region.TranslationFile;
 import org.springframework.context.MessageSource;
@@ -111,7 +111,7 @@ class DraftTexts {
 
     /** Changes whenever the file or one of its English texts does. */
     String version(DraftFile file) {
-        return Sha256.hex(Sha256.hex(file.content()) + ofFile(file, bundle(file)));
+        return DigestUtils.sha256Hex(DigestUtils.sha256Hex(file.content()) + ofFile(file, bundle(file)));
     }
 
     /** Sets English texts. The bundle keeps only those that the file still has and that differ from Hito's. */

@@ -2,7 +2,7 @@ package org.hito.modelling.migration;
 
 import java.util.List;
 import java.util.stream.Collectors;
-import org.hito.platform.Sha256;
+import org.apache.commons.codec.digest.DigestUtils;
 import org.hito.workflow.migration.MigrationChange;
 
 /**
@@ -18,7 +18,8 @@ public record MigrationReport(boolean possible, List<MigrationChange> changes, S
         return new MigrationReport(
                 changes.stream().noneMatch(it -> it.kind() == MigrationChange.Kind.BLOCKED),
                 changes,
-                Sha256.hex(changes.stream().map(MigrationChange::text).collect(Collectors.joining("\n"))));
+                DigestUtils.sha256Hex(
+                        changes.stream().map(MigrationChange::text).collect(Collectors.joining("\n"))));
     }
 
     public long skippedSteps() {

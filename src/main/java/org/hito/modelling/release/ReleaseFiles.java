@@ -6,7 +6,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import org.hito.platform.Sha256;
+import org.apache.commons.codec.digest.DigestUtils;
 import org.hito.platform.TooLarge;
 import org.hito.workflow.engine.ShippedModels;
 import tools.jackson.databind.json.JsonMapper;
@@ -23,12 +23,12 @@ public final class ReleaseFiles {
     /** A JSON object without white space that maps each name to the SHA-256 of its file. */
     public static String manifest(SortedMap<String, byte[]> files) {
         SortedMap<String, String> hashes = new TreeMap<>();
-        files.forEach((name, content) -> hashes.put(name, Sha256.hex(content)));
+        files.forEach((name, content) -> hashes.put(name, DigestUtils.sha256Hex(content)));
         return JsonMapper.shared().writeValueAsString(hashes);
     }
 
     public static String hash(SortedMap<String, byte[]> files) {
-        return Sha256.hex(manifest(files));
+        return DigestUtils.sha256Hex(manifest(files));
     }
 
     /** The names of the files that were added, changed or removed. */

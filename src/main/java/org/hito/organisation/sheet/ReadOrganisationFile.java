@@ -10,12 +10,12 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
+import org.apache.commons.codec.digest.DigestUtils;
 import org.hito.form.FieldError;
 import org.hito.identity.People;
 import org.hito.organisation.contact.ImportedContacts;
 import org.hito.organisation.register.OrganisationBatches;
 import org.hito.organisation.register.RegisterOrganisation;
-import org.hito.platform.Sha256;
 import org.hito.spreadsheet.mapping.MappedSheet;
 import org.hito.spreadsheet.mapping.Mapping;
 import org.hito.spreadsheet.mapping.MappingSummary;
@@ -135,7 +135,7 @@ class ReadOrganisationFile {
         return new OrganisationImport(
                 id,
                 upload.fileName(),
-                Sha256.hex(upload.files().get(0).content()),
+                DigestUtils.sha256Hex(upload.files().get(0).content()),
                 clock.instant(),
                 OrganisationImport.Status.PREVIEWED,
                 upload.id(),

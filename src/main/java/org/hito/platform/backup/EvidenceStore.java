@@ -18,7 +18,7 @@ import java.util.Set;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.hito.platform.Sha256;
+import org.apache.commons.codec.digest.DigestUtils;
 
 /** The evidence files that the nightly backups of one folder share. Each is stored once, named by its SHA-256. */
 final class EvidenceStore {
@@ -97,7 +97,7 @@ final class EvidenceStore {
         if (!Files.isRegularFile(file)) {
             return false;
         }
-        MessageDigest digest = Sha256.digest();
+        MessageDigest digest = DigestUtils.getSha256Digest();
         try (InputStream in = new DigestInputStream(Files.newInputStream(file), digest)) {
             in.transferTo(out);
         }

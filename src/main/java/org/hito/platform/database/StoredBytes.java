@@ -6,7 +6,7 @@ import java.security.DigestOutputStream;
 import java.security.MessageDigest;
 import java.util.HexFormat;
 import java.util.UUID;
-import org.hito.platform.Sha256;
+import org.apache.commons.codec.digest.DigestUtils;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
 /**
@@ -47,7 +47,7 @@ public final class StoredBytes {
     /** SHA-256 (hex) of the stored content. The database computes it for content of more than one slice. */
     public String sha256() {
         if (first.length == length) {
-            return Sha256.hex(first);
+            return DigestUtils.sha256Hex(first);
         }
         return jdbc.sql("SELECT encode(sha256(content), 'hex') FROM " + table + " WHERE id = ?")
                 .param(id)
@@ -66,7 +66,7 @@ public final class StoredBytes {
      * @return whether the content was written completely
      */
     public boolean writeVerified(String sha256, OutputStream out) throws IOException {
-        MessageDigest digest = Sha256.digest();
+        MessageDigest digest = DigestUtils.getSha256Digest();
         byte[] last = writeAllButLast(new DigestOutputStream(out, digest));
         if (!HexFormat.of().formatHex(digest.digest(last)).equals(sha256)) {
             return false;

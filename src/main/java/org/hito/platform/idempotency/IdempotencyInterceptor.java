@@ -9,11 +9,11 @@ import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import org.apache.commons.codec.digest.DigestUtils;
 import org.hito.platform.BadInput;
 import org.hito.platform.PersonPrincipal;
 import org.hito.platform.ProblemException;
 import org.hito.platform.Secret;
-import org.hito.platform.Sha256;
 import org.hito.platform.web.RequestPaths;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.MethodParameter;
@@ -113,7 +113,7 @@ class IdempotencyInterceptor implements HandlerInterceptor, HandlerExceptionReso
         Authentication authentication = SecurityContextHolder.getContext().getAuthentication();
         return authentication != null && authentication.getPrincipal() instanceof PersonPrincipal person
                 ? person.personId() + (authentication.getDetails() instanceof KeyNamespace it ? it.keyNamespace() : "")
-                : content.linkToken().map(Sha256::hex).orElseGet(request::getRemoteAddr);
+                : content.linkToken().map(DigestUtils::sha256Hex).orElseGet(request::getRemoteAddr);
     }
 
     private Set<String> secretFields(HandlerMethod handler) {

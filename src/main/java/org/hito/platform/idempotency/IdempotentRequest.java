@@ -1,7 +1,7 @@
 package org.hito.platform.idempotency;
 
 import java.util.UUID;
-import org.hito.platform.Sha256;
+import org.apache.commons.codec.digest.DigestUtils;
 import org.jspecify.annotations.Nullable;
 import org.springframework.transaction.TransactionExecution;
 import org.springframework.web.context.request.RequestContextHolder;
@@ -46,8 +46,8 @@ final class IdempotentRequest {
     boolean finished;
 
     IdempotentRequest(String caller, String key, String path, String fingerprint, boolean page) {
-        this.id = Sha256.hex(caller + " " + key);
-        this.target = Sha256.hex(path);
+        this.id = DigestUtils.sha256Hex(caller + " " + key);
+        this.target = DigestUtils.sha256Hex(path);
         this.fingerprint = fingerprint;
         this.page = page;
     }

@@ -3,15 +3,12 @@ package org.hito.platform.idempotency;
 import jakarta.servlet.http.HttpServletRequest;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.OutputStream;
-import java.security.DigestOutputStream;
-import java.security.MessageDigest;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.apache.commons.codec.digest.DigestUtils;
 import org.hito.platform.ConfirmationRequired;
-import org.hito.platform.Sha256;
 import org.springframework.web.multipart.MultipartFile;
 import org.springframework.web.multipart.MultipartRequest;
 import org.springframework.web.util.WebUtils;
@@ -67,7 +64,7 @@ final class RequestContent {
                 .add(parameters.deepCopy().remove(omitted))
                 .add(files)
                 .add(body instanceof ObjectNode fields ? fields.deepCopy().remove(omitted) : body);
-        return Sha256.hex(JsonMapper.shared()
+        return DigestUtils.sha256Hex(JsonMapper.shared()
                 .writer()
                 .with(JsonNodeFeature.WRITE_PROPERTIES_SORTED)
                 .writeValueAsString(all));
@@ -77,15 +74,13 @@ final class RequestContent {
         try {
             return body.length == 0 ? JsonNodeFactory.instance.objectNode() : IdempotencyKeys.EXACT_JSON.readTree(body);
         } catch (JacksonException | NumberFormatException notJson) {
-            return JsonNodeFactory.instance.stringNode(Sha256.hex(body));
+            return JsonNodeFactory.instance.stringNode(DigestUtils.sha256Hex(body));
         }
     }
 
     private static byte[] hash(MultipartFile file) throws IOException {
-        MessageDigest digest = Sha256.digest();
         try (InputStream content = file.getInputStream()) {
-            content.transferTo(new DigestOutputStream(OutputStream.nullOutputStream(), digest));
+            return DigestUtils.sha256(content);
         }
-        return digest.digest();
     }
 }

@@ -5,7 +5,7 @@ import java.time.Clock;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.UUID;
-import org.hito.platform.Sha256;
+import org.apache.commons.codec.digest.DigestUtils;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.json.JsonMapper;
@@ -39,7 +39,7 @@ public class Assessments {
                 .param("finding", content)
                 .param("at", Timestamp.from(now))
                 .update();
-        return new StoredAssessment(Sha256.hex(content), now);
+        return new StoredAssessment(DigestUtils.sha256Hex(content), now);
     }
 
     /** @param number its position among the project's assessments */

@@ -2,8 +2,8 @@ package org.hito.project.document;
 
 import java.time.Instant;
 import java.util.UUID;
+import org.apache.commons.codec.digest.DigestUtils;
 import org.hito.platform.CanonicalJson;
-import org.hito.platform.Sha256;
 import org.hito.project.register.Project;
 import org.hito.project.register.ProjectSheet;
 import org.jspecify.annotations.Nullable;
@@ -17,7 +17,7 @@ public record ProjectSheetDraft(Project project, int number, String content, Str
 
     public static ProjectSheetDraft of(Project project, int number, JsonNode content) {
         String canonical = CanonicalJson.of(content);
-        return new ProjectSheetDraft(project, number, canonical, Sha256.hex(canonical));
+        return new ProjectSheetDraft(project, number, canonical, DigestUtils.sha256Hex(canonical));
     }
 
     public String href() {

@@ -2,7 +2,7 @@ package org.hito.project.register;
 
 import java.time.Instant;
 import java.util.UUID;
-import org.hito.platform.Sha256;
+import org.apache.commons.codec.digest.DigestUtils;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,6 +28,6 @@ public record ProjectSheet(
 
     /** Does the content still have the hash that its readers were given? */
     public boolean intact() {
-        return Sha256.hex(content).equals(sha256);
+        return DigestUtils.sha256Hex(content).equals(sha256);
     }
 }

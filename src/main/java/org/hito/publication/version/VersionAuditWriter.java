@@ -1,10 +1,10 @@
 package org.hito.publication.version;
 
 import java.time.Instant;
+import org.apache.commons.codec.digest.DigestUtils;
 import org.hito.audit.AuditEntry;
 import org.hito.audit.AuditLog;
 import org.hito.audit.AuditStream;
-import org.hito.platform.Sha256;
 import org.hito.publication.PublicationAuditEvents;
 import org.springframework.stereotype.Component;
 
@@ -31,7 +31,7 @@ class VersionAuditWriter {
                 .with("id", it.id().toString())
                 .with("number", it.number())
                 .with("digest", it.digest())
-                .with("answersHash", Sha256.hex(it.answers().toString()))
+                .with("answersHash", DigestUtils.sha256Hex(it.answers().toString()))
                 .with("preparedBy", it.preparedBy().toString())
                 .with("decidedAt", at.toString());
     }

@@ -5,12 +5,12 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import org.apache.commons.codec.digest.DigestUtils;
 import org.hito.initiative.Exclusion;
 import org.hito.platform.CanonicalJson;
 import org.hito.platform.NotFound;
 import org.hito.platform.RequestCache;
 import org.hito.platform.Rows;
-import org.hito.platform.Sha256;
 import org.hito.platform.lock.InitiativeLocks;
 import org.hito.publication.page.PublicPage;
 import org.jspecify.annotations.Nullable;
@@ -118,7 +118,7 @@ class VersionTable {
                 .param("id", id)
                 .param("initiative", initiative)
                 .param("page", text)
-                .param("digest", Sha256.hex(text))
+                .param("digest", DigestUtils.sha256Hex(text))
                 .param("answers", answers.toString())
                 .param("by", by)
                 .param("at", Timestamp.from(at))

@@ -1,5 +1,8 @@
 package org.hito.results.base;
 
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Objects;
@@ -7,11 +10,11 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
+import org.apache.commons.codec.digest.DigestUtils;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.TeamAccess;
 import org.hito.platform.BadInput;
 import org.hito.platform.CommunityCalendar;
-import org.hito.platform.Sha256;
 import org.hito.platform.file.FileNames;
 import org.hito.platform.lock.Permits;
 import org.hito.spreadsheet.file.SheetStreamer;
@@ -90,7 +93,15 @@ public class LoadExtract {
             throw new BadInput("problem.extract-revision");
         }
         return new UploadedExtract(
-                UUID.randomUUID(), initiative.id(), name, Sha256.hex(file), copy(name, file), day, source, revision);
+                UUID.randomUUID(), initiative.id(), name, sha256(file), copy(name, file), day, source, revision);
+    }
+
+    private static String sha256(Resource file) {
+        try (InputStream content = file.getInputStream()) {
+            return DigestUtils.sha256Hex(content);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     private ExtractFile copy(String name, Resource file) {

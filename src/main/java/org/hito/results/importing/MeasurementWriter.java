@@ -7,6 +7,7 @@ import java.util.Objects;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.stream.Collectors;
+import org.apache.commons.codec.digest.DigestUtils;
 import org.hito.annulment.batch.ImportBatches;
 import org.hito.annulment.batch.ImportItem;
 import org.hito.annulment.batch.ImportKind;
@@ -15,7 +16,6 @@ import org.hito.audit.AuditLog;
 import org.hito.audit.AuditStream;
 import org.hito.initiative.TeamAccess;
 import org.hito.platform.CurrentUser;
-import org.hito.platform.Sha256;
 import org.hito.results.ResultAuditEvents;
 import org.hito.results.indicator.Indicator;
 import org.hito.results.measurement.FirmValue;
@@ -81,7 +81,7 @@ class MeasurementWriter {
                         KIND,
                         source.initiative().id(),
                         source.fileName(),
-                        source.sha256().isEmpty() ? Sha256.hex(Objects.toString(text, "")) : source.sha256())
+                        source.sha256().isEmpty() ? DigestUtils.sha256Hex(Objects.toString(text, "")) : source.sha256())
                 .id();
         Map<UUID, List<CheckedValue>> byIndicator = values.stream()
                 .collect(Collectors.groupingBy(it -> it.indicator().id(), TreeMap::new, Collectors.toList()));

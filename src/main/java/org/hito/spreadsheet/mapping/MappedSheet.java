@@ -10,11 +10,11 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.apache.commons.codec.digest.DigestUtils;
 import org.hito.form.typed.DateOrder;
 import org.hito.form.typed.DecimalSign;
 import org.hito.form.typed.PeriodKind;
 import org.hito.platform.NameNormaliser;
-import org.hito.platform.Sha256;
 import org.hito.platform.TooLarge;
 import org.hito.spreadsheet.table.Cell;
 import org.hito.spreadsheet.table.IgnoredPart;
@@ -438,7 +438,8 @@ public final class MappedSheet {
 
     /** The SHA-256 of the headings, which is the same for all files of one layout. */
     public String layout() {
-        return Sha256.hex(sheet.header().stream().map(NameNormaliser::of).collect(Collectors.joining("\n")));
+        return DigestUtils.sha256Hex(
+                sheet.header().stream().map(NameNormaliser::of).collect(Collectors.joining("\n")));
     }
 
     private List<Cell> cells(List<Integer> columns) {

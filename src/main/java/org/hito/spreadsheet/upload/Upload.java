@@ -3,7 +3,7 @@ package org.hito.spreadsheet.upload;
 import java.util.List;
 import java.util.UUID;
 import java.util.stream.Collectors;
-import org.hito.platform.Sha256;
+import org.apache.commons.codec.digest.DigestUtils;
 import org.hito.spreadsheet.mapping.Mapping;
 import org.jspecify.annotations.Nullable;
 
@@ -21,6 +21,6 @@ public record Upload(UUID id, @Nullable UUID scope, List<UploadedFile> files, Ma
 
     /** Of each file, in the order of {@link #fileName}. */
     public String sha256() {
-        return files.stream().map(it -> Sha256.hex(it.content())).collect(Collectors.joining(", "));
+        return files.stream().map(it -> DigestUtils.sha256Hex(it.content())).collect(Collectors.joining(", "));
     }
 }

@@ -7,9 +7,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.IntStream;
+import org.apache.commons.codec.digest.DigestUtils;
 import org.hito.platform.CurrentUser;
 import org.hito.platform.NotFound;
-import org.hito.platform.Sha256;
 import org.hito.platform.scheduling.OnTheHour;
 import org.hito.spreadsheet.mapping.Answers;
 import org.hito.spreadsheet.mapping.MappingSummary;
@@ -114,7 +114,7 @@ public class UploadStore {
     public String sha256(UUID id) {
         return files(id).stream()
                 .findFirst()
-                .map(it -> Sha256.hex(it.content()))
+                .map(it -> DigestUtils.sha256Hex(it.content()))
                 .orElse("");
     }
 

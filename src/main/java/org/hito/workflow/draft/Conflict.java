@@ -2,8 +2,8 @@ package org.hito.workflow.draft;
 
 import java.util.List;
 import java.util.Map;
+import org.apache.commons.codec.digest.DigestUtils;
 import org.hito.command.FormVersion;
-import org.hito.platform.Sha256;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -30,7 +30,7 @@ record Conflict(String path, String field, JsonNode value, Author author) {
 
     /** The version of an empty value is empty, so the path is hashed too. */
     static String id(String path, JsonNode value) {
-        return Sha256.hex(path + FormVersion.of(List.of(Map.entry(path, value))))
+        return DigestUtils.sha256Hex(path + FormVersion.of(List.of(Map.entry(path, value))))
                 .substring(0, ID_LENGTH);
     }
 }

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.function.Consumer;
+import org.apache.commons.codec.digest.DigestUtils;
 import org.camunda.bpm.engine.ProcessEngineException;
 import org.camunda.bpm.engine.ProcessEnginePersistenceException;
 import org.camunda.bpm.engine.RepositoryService;
@@ -18,7 +19,6 @@ import org.hito.audit.AuditLog;
 import org.hito.audit.AuditStream;
 import org.hito.form.FormSchema;
 import org.hito.form.UnsupportedFormSchemaException;
-import org.hito.platform.Sha256;
 import org.hito.platform.StateConflict;
 import org.hito.platform.startup.StartupRefused;
 import org.hito.workflow.WorkflowAuditEvents;
@@ -143,7 +143,7 @@ public class ModelDeployment implements SmartLifecycle {
     }
 
     static String hash(SortedMap<String, byte[]> models) {
-        MessageDigest digest = Sha256.digest();
+        MessageDigest digest = DigestUtils.getSha256Digest();
         hashed(models, digest::update);
         return HexFormat.of().formatHex(digest.digest());
     }

@@ -7,9 +7,9 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.apache.commons.codec.digest.DigestUtils;
 import org.camunda.bpm.engine.RepositoryService;
 import org.camunda.bpm.engine.repository.Resource;
-import org.hito.platform.Sha256;
 import org.hito.workflow.region.RegionFolder;
 import org.hito.workflow.region.RegionModels;
 import org.springframework.stereotype.Component;
@@ -55,7 +55,7 @@ public class OutdatedDeployments {
     private static String hashWithoutDrawing(Resource file) {
         // This charset keeps every byte, whatever the file's own encoding is.
         String content = new String(file.getBytes(), StandardCharsets.ISO_8859_1);
-        return Sha256.hex(
+        return DigestUtils.sha256Hex(
                 file.getName().endsWith(".bpmn") ? DRAWING.matcher(content).replaceAll("") : content);
     }
 }

@@ -5,7 +5,7 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.hito.platform.Sha256;
+import org.apache.commons.codec.digest.DigestUtils;
 import org.springframework.core.io.ClassPathResource;
 
 /**
@@ -26,7 +26,7 @@ final class ReleasedTexts {
     }
 
     static String fingerprint(String key, String text) {
-        return Sha256.hex(key + "=" + text).substring(0, LENGTH);
+        return DigestUtils.sha256Hex(key + "=" + text).substring(0, LENGTH);
     }
 
     private static Set<String> read() {

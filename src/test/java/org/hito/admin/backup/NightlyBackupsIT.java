@@ -14,11 +14,11 @@ import java.time.Instant;
 import java.time.LocalTime;
 import java.util.UUID;
 import java.util.stream.Stream;
+import org.apache.commons.codec.digest.DigestUtils;
 import org.hito.audit.Checkpoints;
 import org.hito.creation.phase.CreationFixture;
 import org.hito.creation.phase.CreationFixture.Stage;
 import org.hito.platform.CommunityCalendar;
-import org.hito.platform.Sha256;
 import org.hito.platform.backup.BackupFolder;
 import org.hito.platform.backup.DatabaseOwnerCredentials;
 import org.hito.platform.backup.TakeBackup;
@@ -137,7 +137,7 @@ class NightlyBackupsIT {
     /** @return the stored evidence file that only this backup needs */
     private Path backUpWithOneMore(Stage stage, String content, Path file) throws SQLException {
         UUID id = UUID.randomUUID();
-        String sha256 = Sha256.hex(content);
+        String sha256 = DigestUtils.sha256Hex(content);
         sql(
                 "INSERT INTO document (id, initiative, name, media_type, size, sha256, content, uploaded_by, uploaded_at)"
                         + " VALUES (?, ?, 'note.txt', 'text/plain', ?, ?, ?, ?, past_change())",

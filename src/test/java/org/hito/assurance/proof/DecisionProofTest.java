@@ -7,13 +7,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.UUID;
+import org.apache.commons.codec.digest.DigestUtils;
 import org.hito.assurance.proof.UnpackedProof.Verdict;
 import org.hito.council.round.CouncilFixture;
 import org.hito.council.round.CouncilFixture.SubmittedMilestone;
 import org.hito.council.rule.Vote;
 import org.hito.creation.phase.CreationFixture;
 import org.hito.creation.phase.CreationFixture.Stage;
-import org.hito.platform.Sha256;
 import org.hito.testing.As;
 import org.hito.testing.AtDepth;
 import org.hito.testing.CouncilCommands;
@@ -108,7 +108,9 @@ class DecisionProofTest {
         String records = proof.text("records.jsonl");
         String forged = records.replace("APPROVE", "REJECTS");
         Files.writeString(proof.folder().resolve("records.jsonl"), forged);
-        Files.writeString(proof.folder().resolve("files.txt"), list.replace(Sha256.hex(records), Sha256.hex(forged)));
+        Files.writeString(
+                proof.folder().resolve("files.txt"),
+                list.replace(DigestUtils.sha256Hex(records), DigestUtils.sha256Hex(forged)));
         assertThat(proof.verify().output())
                 .as("with its right hash")
                 .contains("signature does not match the file list");

@@ -10,8 +10,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.apache.commons.codec.digest.DigestUtils;
 import org.hito.audit.Checkpoints;
-import org.hito.platform.Sha256;
 import org.hito.testing.Answer;
 import org.hito.testing.As;
 import org.hito.testing.AtDepth;
@@ -52,7 +52,8 @@ class ExpenseSampleIT {
         jdbc.query(
                 "SELECT id, amount FROM finance_movement WHERE kind = 'SPENT' AND cash AND currency = 'COP'", row -> {
                     expected.put(
-                            new BigInteger(Sha256.hex("maíz:" + row.getString(1)), 16).doubleValue() / row.getDouble(2),
+                            new BigInteger(DigestUtils.sha256Hex("maíz:" + row.getString(1)), 16).doubleValue()
+                                    / row.getDouble(2),
                             row.getString(1));
                 });
 
@@ -109,7 +110,8 @@ class ExpenseSampleIT {
     }
 
     private void sign(UnpackedProof proof, String file, String content) throws IOException {
-        String list = proof.text("files.txt").replace(Sha256.hex(proof.text(file)), Sha256.hex(content));
+        String list = proof.text("files.txt")
+                .replace(DigestUtils.sha256Hex(proof.text(file)), DigestUtils.sha256Hex(content));
         Files.writeString(folder.resolve(file), content);
         Files.writeString(folder.resolve("files.txt"), list);
         Files.write(folder.resolve("files.sig"), checkpoints.sign(list));

@@ -8,9 +8,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
+import org.apache.commons.codec.digest.DigestUtils;
 import org.hito.assurance.proof.UnpackedProof.Verdict;
 import org.hito.audit.Checkpoints;
-import org.hito.platform.Sha256;
 import org.hito.testing.Answer;
 import org.hito.testing.As;
 import org.hito.testing.AtDepth;
@@ -76,8 +76,8 @@ class SampleFileIT {
         assertThat(sample.verify().output())
                 .contains("Does not match files.txt")
                 .contains("002/records.jsonl");
-        String right = Sha256.hex(later.text("002/records.jsonl"));
-        String forged = Sha256.hex(sample.text("002/records.jsonl"));
+        String right = DigestUtils.sha256Hex(later.text("002/records.jsonl"));
+        String forged = DigestUtils.sha256Hex(sample.text("002/records.jsonl"));
         for (String list : List.of("002/files.txt", "files.txt")) {
             Path path = sample.folder().resolve(list);
             Files.writeString(path, Files.readString(path).replace(right, forged));

@@ -2,7 +2,7 @@ package org.hito.bench.data;
 
 import java.util.HexFormat;
 import java.util.UUID;
-import org.hito.platform.Sha256;
+import org.apache.commons.codec.digest.DigestUtils;
 
 /**
  * A piece of a text that is copied to make large benchmark data: either fixed, or an id, name, number or hash that
@@ -86,7 +86,7 @@ interface Part {
                 text = words.in(source);
             }
             if (last != copy) {
-                digest = Sha256.hex(text.of(copy));
+                digest = DigestUtils.sha256Hex(text.of(copy));
                 last = copy;
             }
             to.append(digest);

@@ -9,7 +9,7 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import org.hito.platform.Sha256;
+import org.apache.commons.codec.digest.DigestUtils;
 
 /**
  * Finds the parts of a value that must change when its row is copied to make large benchmark data: ids, names, numbers,
@@ -39,7 +39,7 @@ final class Words {
 
     /** Registers this text's digest, so that each occurrence is replaced by the digest of the changed text. */
     void addDigestOf(String text) {
-        digests.put(Sha256.hex(text), new Part.Digest(this, text));
+        digests.put(DigestUtils.sha256Hex(text), new Part.Digest(this, text));
     }
 
     private void find() {

@@ -13,6 +13,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.UUID;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.apache.commons.codec.digest.DigestUtils;
 import org.apache.pdfbox.Loader;
 import org.apache.pdfbox.pdmodel.PDDocument;
 import org.apache.pdfbox.pdmodel.PDPage;
@@ -23,7 +24,6 @@ import org.apache.pdfbox.pdmodel.interactive.documentnavigation.outline.PDOutlin
 import org.apache.pdfbox.text.PDFTextStripper;
 import org.hito.council.minutes.MinutesPdfText;
 import org.hito.council.rule.CouncilRule;
-import org.hito.platform.Sha256;
 import org.hito.testing.Pdfs;
 import org.junit.jupiter.api.Test;
 import org.springframework.mock.web.MockMultipartFile;
@@ -41,7 +41,7 @@ class MeetingPackTest extends SessionFixture {
         byte[] damaged = Pdfs.sample("pdf-not-a-pdf.pdf");
         jdbc.sql("UPDATE council_agenda_paper SET content = :pdf, sha256 = :hash WHERE name = 'roto.pdf'")
                 .param("pdf", damaged)
-                .param("hash", Sha256.hex(damaged))
+                .param("hash", DigestUtils.sha256Hex(damaged))
                 .update();
         attach("formato.pdf", Pdfs.sample("pdf-form-filled.pdf"));
         attach("cifras.csv", "a,b\n1,2\n".getBytes(StandardCharsets.UTF_8));

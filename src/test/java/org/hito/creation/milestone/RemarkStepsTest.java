@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.stream.IntStream;
+import org.apache.commons.codec.digest.DigestUtils;
 import org.apache.pdfbox.Loader;
 import org.apache.pdfbox.pdmodel.PDDocument;
 import org.apache.pdfbox.text.PDFTextStripper;
@@ -30,7 +31,6 @@ import org.hito.creation.phase.CreationFixture.Stage;
 import org.hito.creation.phase.Remarks;
 import org.hito.initiative.Phase;
 import org.hito.platform.MovableClock;
-import org.hito.platform.Sha256;
 import org.hito.testing.Answer;
 import org.hito.testing.Api;
 import org.hito.testing.As;
@@ -316,7 +316,7 @@ class RemarkStepsTest {
         remarks.save(
                 stage.initiative(), Phase.STRATEGY, 1, List.of(new Remarks.Numbered(1, "Gremio", "Falta", List.of())));
         assertThat(remarks.fingerprint(stage.initiative(), Phase.STRATEGY, 1))
-                .isEqualTo(Sha256.hex("[[1, \"Gremio\", \"Falta\"]]"));
+                .isEqualTo(DigestUtils.sha256Hex("[[1, \"Gremio\", \"Falta\"]]"));
 
         fixture.council(stage, Vote.RETURN);
         forgeSteps();

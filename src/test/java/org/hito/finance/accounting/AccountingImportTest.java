@@ -18,9 +18,9 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.apache.commons.codec.digest.DigestUtils;
 import org.hito.creation.phase.CreationFixture;
 import org.hito.finance.MoneyFixture;
-import org.hito.platform.Sha256;
 import org.hito.testing.Answer;
 import org.hito.testing.As;
 import org.hito.testing.HitoTest;
@@ -434,7 +434,7 @@ class AccountingImportTest {
         UnaryOperator<String> page =
                 path -> Answer.of(money.api.mvc(), 200, get(path).with(as.visitor(auditor)));
 
-        assertThat(page.apply("/audit/imports?q=" + Sha256.hex(HEADINGS + rows)))
+        assertThat(page.apply("/audit/imports?q=" + DigestUtils.sha256Hex(HEADINGS + rows)))
                 .contains("Ingresos: 700 COP; Gastos: 300 COP");
         assertThat(List.of("/audit/corrections?kind=CORRECTION&q=" + pledge, "/audit/clues?clue=REOPENED"))
                 .hasSize(2)

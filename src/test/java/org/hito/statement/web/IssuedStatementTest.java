@@ -18,6 +18,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.stream.IntStream;
 import javax.sql.DataSource;
+import org.apache.commons.codec.digest.DigestUtils;
 import org.dhatim.fastexcel.reader.ReadableWorkbook;
 import org.dhatim.fastexcel.reader.Row;
 import org.hito.assurance.proof.UnpackedProof;
@@ -27,7 +28,6 @@ import org.hito.audit.RecordCheck;
 import org.hito.creation.phase.CreationFixture;
 import org.hito.finance.MoneyFixture;
 import org.hito.journey.DownloadedText;
-import org.hito.platform.Sha256;
 import org.hito.testing.Answer;
 import org.hito.testing.HitoTest;
 import org.hito.testing.PdfUa;
@@ -79,7 +79,7 @@ class IssuedStatementTest {
         money.annul(200, "statement", id(issued));
 
         for (String format : List.of("pdf", "xlsx", "json")) {
-            assertThat(Sha256.hex(file(issued, format)))
+            assertThat(DigestUtils.sha256Hex(file(issued, format)))
                     .isEqualTo(issued.path(format + "Sha256").asString());
         }
         JsonNode stored = JSON.readTree(file(issued, "json"));

@@ -2,11 +2,11 @@ package org.hito.council.minutes.signing;
 
 import java.util.Map;
 import java.util.UUID;
+import org.apache.commons.codec.digest.DigestUtils;
 import org.hito.council.minutes.Minutes;
 import org.hito.council.minutes.MinutesAuditWriter;
 import org.hito.council.minutes.MinutesTable;
 import org.hito.council.minutes.pdf.MinutesPdf;
-import org.hito.platform.Sha256;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
@@ -36,7 +36,7 @@ class CloseMinutes {
         byte[] spanish = minutesPdf.print(minutes, checkpoint, "es");
         byte[] english = minutesPdf.print(minutes, checkpoint, "en");
         table.close(id, checkpoint, Map.of("es", spanish, "en", english));
-        auditLog.closed(minutes, checkpoint, Sha256.hex(spanish), Sha256.hex(english));
+        auditLog.closed(minutes, checkpoint, DigestUtils.sha256Hex(spanish), DigestUtils.sha256Hex(english));
         events.publishEvent(new MinutesSigned(id, minutes.body()));
     }
 }

@@ -4,11 +4,11 @@ import java.time.LocalDate;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
+import org.apache.commons.codec.digest.DigestUtils;
 import org.hito.council.round.Condition;
 import org.hito.council.round.RollSeat;
 import org.hito.council.round.Round;
 import org.hito.council.rule.BallotsShown;
-import org.hito.platform.Sha256;
 
 /**
  * A condition that a member has attached to a ballot, and that others can adopt.
@@ -26,7 +26,7 @@ public record ProposedCondition(String id, String text, LocalDate due, List<Stri
         return round.proposedConditions().stream()
                 .sorted(Comparator.comparing(Condition::text))
                 .map(it -> new ProposedCondition(
-                        Sha256.hex(it.plainText() + "\n" + it.due()).substring(0, ID_LENGTH),
+                        DigestUtils.sha256Hex(it.plainText() + "\n" + it.due()).substring(0, ID_LENGTH),
                         it.text(),
                         it.due(),
                         round.rule().ballotsShown() == BallotsShown.AT_ONCE ? authors(round, it) : List.of(),

@@ -3,7 +3,7 @@ package org.hito.operation.year.document;
 import io.swagger.v3.oas.annotations.media.Schema;
 import java.time.Instant;
 import java.util.UUID;
-import org.hito.platform.Sha256;
+import org.apache.commons.codec.digest.DigestUtils;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,6 +32,6 @@ public record YearDocument(
     }
 
     public boolean intact() {
-        return Sha256.hex(content).equals(sha256);
+        return DigestUtils.sha256Hex(content).equals(sha256);
     }
 }

@@ -4,6 +4,7 @@ import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import org.apache.commons.codec.digest.DigestUtils;
 import org.hito.council.advisory.AdviceQuestion;
 import org.hito.council.advisory.AskAdvisers;
 import org.hito.council.body.Bodies;
@@ -28,7 +29,6 @@ import org.hito.operation.year.query.ApprovedPlans;
 import org.hito.operation.year.query.ReadYear;
 import org.hito.organisation.register.ParticipantRegister;
 import org.hito.platform.CanonicalJson;
-import org.hito.platform.Sha256;
 import org.hito.platform.StateConflict;
 import org.hito.platform.WorkingDays;
 import org.jspecify.annotations.Nullable;
@@ -201,7 +201,7 @@ public class YearSubmissions {
                 kind,
                 number,
                 content,
-                new ItemDocument(text.documentTitle(kind, year.number()), href, Sha256.hex(content)));
+                new ItemDocument(text.documentTitle(kind, year.number()), href, DigestUtils.sha256Hex(content)));
     }
 
     private void freeze(Draft draft, @Nullable UUID item, @Nullable UUID request) {

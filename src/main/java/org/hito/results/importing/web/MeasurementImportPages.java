@@ -7,13 +7,13 @@ import java.util.Objects;
 import java.util.UUID;
 import java.util.function.ToIntBiFunction;
 import java.util.stream.Stream;
+import org.apache.commons.codec.digest.DigestUtils;
 import org.hito.command.Commands;
 import org.hito.command.NotACommand;
 import org.hito.command.Target;
 import org.hito.initiative.TeamAccess;
 import org.hito.initiative.page.InitiativeFrames;
 import org.hito.platform.Ids;
-import org.hito.platform.Sha256;
 import org.hito.platform.Verbatim;
 import org.hito.platform.past.TodayOnly;
 import org.hito.results.importing.CheckedValue;
@@ -217,7 +217,7 @@ class MeasurementImportPages {
 
     /** Changes if the answers are changed in another window, or if stored data give a value another outcome. */
     private static String digest(MeasurementPreview preview, String text) {
-        return Sha256.hex(text
+        return DigestUtils.sha256Hex(text
                 + preview.values().stream()
                         .map(it -> it.outcome() + " " + it.replaced())
                         .toList());

@@ -9,12 +9,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Predicate;
+import org.apache.commons.codec.digest.DigestUtils;
 import org.hito.document.DocumentView;
 import org.hito.form.FormValue;
 import org.hito.initiative.document.ReadGrant;
 import org.hito.platform.CurrentUser;
 import org.hito.platform.RequestCache;
-import org.hito.platform.Sha256;
 import org.hito.workflow.engine.ShippedModels;
 import org.hito.workflow.region.TaskAssignment;
 import org.hito.workflow.task.LoadedTask;
@@ -63,7 +63,7 @@ public class TaskContext implements ReadGrant {
 
         /** Identifies the step in a list. Several members may have answered one form. */
         public String cursor() {
-            return Sha256.hex(form + title + author + at);
+            return DigestUtils.sha256Hex(form + title + author + at);
         }
     }
 

@@ -2,11 +2,11 @@ package org.hito.workflow.task.web;
 
 import java.util.List;
 import java.util.UUID;
+import org.apache.commons.codec.digest.DigestUtils;
 import org.hito.form.FieldError;
 import org.hito.form.FormDataValidator;
 import org.hito.form.FormDocuments;
 import org.hito.form.HtmlFormDecoder;
-import org.hito.platform.Sha256;
 import org.hito.workflow.draft.FormDraftView;
 import org.hito.workflow.draft.FormDraftViews;
 import org.hito.workflow.draft.Merged;
@@ -113,7 +113,8 @@ class TaskFormView {
         var briefing = task.briefing();
         return briefing == null
                 ? null
-                : Sha256.hex(form.initial().path(briefing.replacedField()).toString());
+                : DigestUtils.sha256Hex(
+                        form.initial().path(briefing.replacedField()).toString());
     }
 
     private FormDocuments documents(TaskDetails task) {

@@ -8,12 +8,12 @@ import com.jayway.jsonpath.JsonPath;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import org.apache.commons.codec.digest.DigestUtils;
 import org.hito.creation.phase.CreationFixture;
 import org.hito.creation.phase.CreationFixture.Stage;
 import org.hito.initiative.event.InitiativeClosed;
 import org.hito.initiative.event.InitiativeWoundUp;
 import org.hito.platform.CanonicalJson;
-import org.hito.platform.Sha256;
 import org.hito.publication.network.CommunitySchemaValidator;
 import org.hito.testing.Answer;
 import org.hito.testing.As;
@@ -145,7 +145,8 @@ class PublicPageWebTest {
         List<Map<String, Object>> found =
                 JsonPath.read(data, "$.initiatives[?(@.id == '%s')]".formatted(stage.initiative()));
         assertThat(found).hasSize(1);
-        assertThat(Sha256.hex(CanonicalJson.of(json.valueToTree(found.get(0).get("page")))))
+        assertThat(DigestUtils.sha256Hex(
+                        CanonicalJson.of(json.valueToTree(found.get(0).get("page")))))
                 .isEqualTo(found.get(0).get("digest"));
         assertThat(schemaValidator.violations(json.readTree(data))).isEmpty();
         assertThat(anybody(200, "/public?from=" + stage.initiative()).getContentAsString())
