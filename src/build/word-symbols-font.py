@@ -16,7 +16,7 @@ MAIN = Path(__file__).resolve().parent.parent / "main"
 NAMES = {1: "Word Symbols", 3: "Word Symbols", 4: "Word Symbols", 6: "WordSymbols"}
 REPLACEMENT_CHARACTER = 0xFFFD
 
-source = (MAIN / "java/org/hito/platform/WordSymbols.java").read_text(encoding="utf-8")
+source = (MAIN / "java/org/hito/platform/print/WordSymbols.java").read_text(encoding="utf-8")
 standard = {int(code, 16): ord(symbol) for code, symbol in re.findall(r"entry\('\\u(\w{4})', '(.)'\)", source)}
 
 font = TTFont(sys.argv[1], recalcTimestamp=False)

@@ -11,8 +11,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
-import org.hito.platform.Rendering;
-import org.hito.platform.SharedRenderings;
+import org.hito.platform.print.Rendering;
+import org.hito.platform.print.SharedRenderings;
 import org.hito.testing.MainClasses;
 import org.junit.jupiter.api.Test;
 

@@ -1,8 +1,8 @@
 package org.hito.admin;
 
 import org.hito.identity.Role;
-import org.hito.platform.MenuEntry;
-import org.hito.platform.MenuSection;
+import org.hito.platform.layout.MenuEntry;
+import org.hito.platform.layout.MenuSection;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 

@@ -12,7 +12,7 @@ import org.hito.audit.HistoryQuery;
 import org.hito.identity.IdentityAuditEvents;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
-import org.hito.platform.web.DateFormatter;
+import org.hito.platform.i18n.DateFormatter;
 import org.hito.workflow.task.pending.PendingAction;
 import org.hito.workflow.task.pending.PendingActions;
 import org.jspecify.annotations.Nullable;

@@ -4,9 +4,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import org.hito.audit.ChangeLog;
-import org.hito.platform.NotFound;
 import org.hito.platform.Permission;
-import org.hito.platform.StateConflict;
+import org.hito.platform.problem.NotFound;
+import org.hito.platform.problem.StateConflict;
 import org.jspecify.annotations.Nullable;
 
 /**

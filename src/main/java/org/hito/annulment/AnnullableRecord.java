@@ -4,8 +4,8 @@ import java.util.Optional;
 import java.util.UUID;
 import org.hito.audit.ChangeLog;
 import org.hito.platform.Permission;
-import org.hito.platform.ProblemException;
-import org.hito.platform.StateConflict;
+import org.hito.platform.problem.ProblemException;
+import org.hito.platform.problem.StateConflict;
 
 /**
  * Wraps a record of any type together with its {@link Annullable}, so that callers can show or annul it without knowing its

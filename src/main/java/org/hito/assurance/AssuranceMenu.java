@@ -5,8 +5,8 @@ import org.hito.identity.Role;
 import org.hito.initiative.page.InitiativeSection;
 import org.hito.initiative.page.SectionPage;
 import org.hito.initiative.page.SectionPage.Reader;
-import org.hito.platform.MenuEntry;
-import org.hito.platform.MenuSection;
+import org.hito.platform.layout.MenuEntry;
+import org.hito.platform.layout.MenuSection;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 

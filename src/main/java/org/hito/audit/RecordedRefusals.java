@@ -1,7 +1,7 @@
 package org.hito.audit;
 
 import java.util.List;
-import org.hito.platform.RejectionLog;
+import org.hito.platform.problem.RejectionLog;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;

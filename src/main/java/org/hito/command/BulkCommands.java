@@ -3,7 +3,7 @@ package org.hito.command;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import org.hito.platform.ProblemException;
+import org.hito.platform.problem.ProblemException;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;

@@ -2,10 +2,10 @@ package org.hito.command;
 
 import java.util.Map;
 import java.util.Optional;
-import org.hito.platform.AsOfTime;
 import org.hito.platform.Permission;
-import org.hito.platform.ProblemException;
-import org.hito.platform.StateConflict;
+import org.hito.platform.past.AsOfTime;
+import org.hito.platform.problem.ProblemException;
+import org.hito.platform.problem.StateConflict;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;

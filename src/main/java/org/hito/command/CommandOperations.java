@@ -12,7 +12,7 @@ import io.swagger.v3.oas.models.responses.ApiResponse;
 import io.swagger.v3.oas.models.responses.ApiResponses;
 import java.lang.reflect.Type;
 import java.util.Locale;
-import org.hito.platform.web.ApiConventions;
+import org.hito.platform.openapi.ApiConventions;
 import org.jspecify.annotations.Nullable;
 import org.springdoc.core.customizers.OpenApiLocaleCustomizer;
 import org.springframework.stereotype.Component;

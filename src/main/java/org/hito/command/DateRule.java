@@ -5,8 +5,8 @@ import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.hito.form.FieldError;
-import org.hito.platform.PlausibilityWarnings;
-import org.hito.platform.web.DateFormatter;
+import org.hito.platform.i18n.DateFormatter;
+import org.hito.platform.problem.PlausibilityWarnings;
 import org.springframework.stereotype.Component;
 
 /**

@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
 import org.hito.audit.ChangeLog;
 import org.hito.audit.LastChanges;
 import org.hito.form.FormValue;
-import org.hito.platform.web.DateFormatter;
+import org.hito.platform.i18n.DateFormatter;
 import org.hito.platform.web.RequestPaths;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;

@@ -12,7 +12,7 @@ import java.util.function.Supplier;
 import org.hito.form.FieldError;
 import org.hito.form.typed.PlainText;
 import org.hito.form.typed.TypedText;
-import org.hito.platform.CommunityCalendar;
+import org.hito.platform.community.CommunityCalendar;
 import org.jspecify.annotations.Nullable;
 
 /** Parses the fields of a command's input and collects their errors. An invalid field yields a placeholder value. */

@@ -16,7 +16,7 @@ import java.util.function.BiConsumer;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.hito.form.FieldError;
-import org.hito.platform.InvisibleCharacters;
+import org.hito.platform.text.InvisibleCharacters;
 import org.hito.platform.web.HandlerParameters;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.BeanInstantiationException;

@@ -1,6 +1,6 @@
 package org.hito.command;
 
-import org.hito.platform.ProblemException;
+import org.hito.platform.problem.ProblemException;
 import org.springframework.http.HttpStatus;
 
 /** Thrown when the {@code If-Match} header does not name the record's current version. It results in HTTP 412. */

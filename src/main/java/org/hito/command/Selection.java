@@ -2,8 +2,8 @@ package org.hito.command;
 
 import java.util.List;
 import java.util.regex.Pattern;
-import org.hito.platform.BadInput;
-import org.hito.platform.PageLimit;
+import org.hito.platform.problem.BadInput;
+import org.hito.platform.sql.PageLimit;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  */
 public interface SubjectLoader<S> {
 
-    /** Throws {@link org.hito.platform.NotFound} if the record does not exist or the current user may not see it. */
+    /** Throws {@link org.hito.platform.problem.NotFound} if the record does not exist or the current user may not see it. */
     S find(Target target);
 
     /** Like {@link #find}, but locks the record until the command's transaction ends. */

@@ -2,8 +2,8 @@ package org.hito.dashboard;
 
 import org.hito.initiative.Phase;
 import org.hito.initiative.list.InitiativeList;
-import org.hito.platform.CommunityCalendar;
-import org.hito.platform.WorkingDays;
+import org.hito.platform.community.CommunityCalendar;
+import org.hito.platform.community.WorkingDays;
 import org.springframework.stereotype.Component;
 
 /** Calculates by how many working days an initiative is late, from the planned date of its running phase. */

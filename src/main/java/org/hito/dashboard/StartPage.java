@@ -19,7 +19,7 @@ import org.hito.identity.Role;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.Team;
 import org.hito.initiative.list.InitiativeList;
-import org.hito.platform.PageOf;
+import org.hito.platform.sql.PageOf;
 import org.hito.project.register.ProjectAccess;
 import org.hito.project.register.Projects;
 import org.hito.project.register.WorkingGroup;

@@ -12,7 +12,7 @@ import org.hito.council.condition.ConditionList;
 import org.hito.council.session.Session;
 import org.hito.council.session.SessionOfTask;
 import org.hito.organisation.enrolment.Enrolments;
-import org.hito.platform.web.DateFormatter;
+import org.hito.platform.i18n.DateFormatter;
 import org.hito.workflow.task.TaskSubjects;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;

@@ -27,7 +27,7 @@ import org.hito.council.session.proceedings.CountPoint;
 import org.hito.council.session.proceedings.OpenPoint;
 import org.hito.demo.DatedActions.Action;
 import org.hito.demo.DemoStory.Advice;
-import org.hito.platform.CommunityCalendar;
+import org.hito.platform.community.CommunityCalendar;
 import org.hito.workflow.task.command.FormCommands;
 import org.springframework.context.annotation.Profile;
 import org.springframework.stereotype.Component;

@@ -27,7 +27,7 @@ import org.hito.demo.DemoStory.SeatStory;
 import org.hito.demo.DemoStory.SubstituteStory;
 import org.hito.identity.community.CommunitySettingEditor;
 import org.hito.organisation.enrolment.RegionSetting;
-import org.hito.platform.CommunityProfile;
+import org.hito.platform.community.CommunityProfile;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.annotation.Profile;
 import org.springframework.core.io.ClassPathResource;

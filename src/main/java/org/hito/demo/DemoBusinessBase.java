@@ -11,7 +11,7 @@ import org.hito.organisation.enrolment.Participation;
 import org.hito.organisation.register.ChangeOrganisation;
 import org.hito.organisation.register.Organisation;
 import org.hito.organisation.register.Organisations;
-import org.hito.platform.TaxId;
+import org.hito.platform.colombia.TaxId;
 import org.hito.results.base.DefineClusterCodes;
 import org.hito.results.base.ExtractDetails;
 import org.hito.results.base.LoadExtract;

@@ -6,7 +6,7 @@ import java.util.UUID;
 import org.hito.initiative.list.InitiativeList;
 import org.hito.platform.ActingUser;
 import org.hito.platform.CurrentUser;
-import org.hito.platform.PageLimit;
+import org.hito.platform.sql.PageLimit;
 import org.springframework.context.annotation.Profile;
 import org.springframework.stereotype.Component;
 

@@ -5,7 +5,7 @@ import java.util.List;
 import org.hito.command.Commands;
 import org.hito.command.Target;
 import org.hito.demo.DatedActions.Action;
-import org.hito.platform.PageLimit;
+import org.hito.platform.sql.PageLimit;
 import org.hito.request.StartRequest;
 import org.hito.workflow.engine.StartableProcesses;
 import org.hito.workflow.task.MyTasks;

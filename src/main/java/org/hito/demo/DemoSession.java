@@ -37,7 +37,7 @@ import org.hito.demo.DemoStory.InitiativeStory;
 import org.hito.demo.DemoStory.Point;
 import org.hito.demo.DemoStory.SessionStory;
 import org.hito.demo.DemoStory.StoryBallot;
-import org.hito.platform.CommunityCalendar;
+import org.hito.platform.community.CommunityCalendar;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.annotation.Profile;
 import org.springframework.stereotype.Component;

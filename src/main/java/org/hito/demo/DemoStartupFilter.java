@@ -7,7 +7,7 @@ import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import java.util.Locale;
 import java.util.Map;
-import org.hito.platform.web.Assets;
+import org.hito.platform.layout.Assets;
 import org.hito.platform.web.RequestPaths;
 import org.springframework.context.MessageSource;
 import org.springframework.context.annotation.Profile;

@@ -1,6 +1,6 @@
 package org.hito.document;
 
-import org.hito.platform.ProblemException;
+import org.hito.platform.problem.ProblemException;
 import org.springframework.http.HttpStatus;
 
 /** Thrown if a file's content no longer matches the recorded hash, so it is not served. */

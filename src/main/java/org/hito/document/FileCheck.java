@@ -25,13 +25,13 @@ import org.hito.document.format.MailCheck;
 import org.hito.document.format.PdfCheck;
 import org.hito.document.format.XmlCheck;
 import org.hito.document.format.ZipCheck;
-import org.hito.platform.BadInput;
 import org.hito.platform.file.FileNames;
 import org.hito.platform.file.LegacyOfficeDetector;
 import org.hito.platform.file.OfficeFileValidator;
 import org.hito.platform.file.TextEncoding;
 import org.hito.platform.file.TextScan;
 import org.hito.platform.file.WrongFileType;
+import org.hito.platform.problem.BadInput;
 import org.springframework.core.io.InputStreamSource;
 import org.springframework.stereotype.Component;
 

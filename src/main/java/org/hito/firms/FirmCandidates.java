@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.function.Supplier;
 import org.hito.form.FormOption;
 import org.hito.platform.Permission;
-import org.hito.platform.StateConflict;
+import org.hito.platform.problem.StateConflict;
 
 /**
  * The firms that a command's form offers. Without any, the form cannot be opened, and the page shows the reason in place

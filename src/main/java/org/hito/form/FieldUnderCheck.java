@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.Set;
 import org.hito.form.ValueCheck.Rejection;
 import org.hito.form.ValueCheck.Result;
-import org.hito.platform.InvisibleCharacters;
+import org.hito.platform.text.InvisibleCharacters;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;

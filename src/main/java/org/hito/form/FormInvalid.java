@@ -1,7 +1,7 @@
 package org.hito.form;
 
 import java.util.List;
-import org.hito.platform.InvalidData;
+import org.hito.platform.problem.InvalidData;
 
 /** Thrown if submitted data fail a form's validation. */
 public class FormInvalid extends InvalidData {

@@ -1,7 +1,7 @@
 package org.hito.form;
 
 import java.util.List;
-import org.hito.platform.TooLarge;
+import org.hito.platform.problem.TooLarge;
 import org.springframework.util.MultiValueMap;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;

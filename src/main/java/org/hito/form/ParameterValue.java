@@ -10,7 +10,7 @@ import org.hito.form.typed.AmountParser;
 import org.hito.form.typed.PlainText;
 import org.hito.form.typed.QuantityParser;
 import org.hito.form.typed.TypedText;
-import org.hito.platform.InvisibleCharacters;
+import org.hito.platform.text.InvisibleCharacters;
 import org.springframework.context.i18n.LocaleContextHolder;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;

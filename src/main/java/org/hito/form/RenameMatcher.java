@@ -7,7 +7,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import org.hito.platform.NameNormaliser;
+import org.hito.platform.text.NameNormaliser;
 
 /** Recognises the renamed rows in two versions of a list. It reads only their content, because submitted documents have no row ids. */
 public final class RenameMatcher {

@@ -2,7 +2,7 @@ package org.hito.form;
 
 import java.util.List;
 import java.util.Locale;
-import org.hito.platform.MessageBundles;
+import org.hito.platform.i18n.MessageBundles;
 import org.springframework.context.MessageSourceResolvable;
 
 /** A localisable message, from {@link #BUNDLE}, that says why a form definition is invalid. */

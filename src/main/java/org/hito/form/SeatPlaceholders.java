@@ -3,7 +3,7 @@ package org.hito.form;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.IntStream;
-import org.hito.platform.NameNormaliser;
+import org.hito.platform.text.NameNormaliser;
 import org.springframework.context.MessageSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;

@@ -9,7 +9,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hito.form.typed.AmountParser;
 import org.hito.form.typed.TypedText;
-import org.hito.platform.web.LargeAmountFormatter;
+import org.hito.platform.i18n.LargeAmountFormatter;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 

@@ -14,9 +14,9 @@ import org.hito.history.InitiativeHistory.DescribedEntry;
 import org.hito.identity.People;
 import org.hito.identity.Role;
 import org.hito.identity.account.PeopleDirectory;
-import org.hito.platform.NotAllowed;
-import org.hito.platform.NotFound;
-import org.hito.platform.PageOf;
+import org.hito.platform.problem.NotAllowed;
+import org.hito.platform.problem.NotFound;
+import org.hito.platform.sql.PageOf;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 

@@ -11,7 +11,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.hito.audit.LogAuditEvents;
-import org.hito.platform.web.SearchableMessageSource;
+import org.hito.platform.i18n.SearchableMessageSource;
 import org.hito.workflow.engine.Models;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.i18n.LocaleContextHolder;

@@ -32,7 +32,7 @@ import org.hito.initiative.Initiative;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.InitiativeAccess.Sight;
 import org.hito.platform.Ids;
-import org.hito.platform.NotAllowed;
+import org.hito.platform.problem.NotAllowed;
 import org.hito.project.register.ProjectAccess;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;

@@ -17,7 +17,7 @@ import org.hito.identity.People;
 import org.hito.identity.Role;
 import org.hito.initiative.TeamAccess;
 import org.hito.platform.Ids;
-import org.hito.platform.NotFound;
+import org.hito.platform.problem.NotFound;
 import org.hito.workflow.correction.CorrectRecord;
 import org.springframework.stereotype.Component;
 

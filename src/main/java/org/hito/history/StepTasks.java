@@ -13,7 +13,7 @@ import org.hito.form.FormValue;
 import org.hito.history.diagram.Lifecycle;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
-import org.hito.platform.PageLimit;
+import org.hito.platform.sql.PageLimit;
 import org.hito.workflow.task.MyTasks;
 import org.hito.workflow.task.step.TasksOfProcess;
 import org.hito.workflow.task.step.TasksOfProcess.TaskTrace;

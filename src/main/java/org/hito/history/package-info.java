@@ -37,7 +37,7 @@
 @NullMarked
 package org.hito.history;
 
-import org.hito.platform.web.ApiSubject;
-import org.hito.platform.web.ApiTag;
+import org.hito.platform.openapi.ApiSubject;
+import org.hito.platform.openapi.ApiTag;
 import org.jspecify.annotations.NullMarked;
 import org.springframework.modulith.ApplicationModule;

@@ -3,7 +3,7 @@ package org.hito.identity;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import org.hito.platform.InvalidData;
+import org.hito.platform.problem.InvalidData;
 
 /** Thrown if the data entered for a person's account are invalid. */
 public class InvalidAccountData extends InvalidData {

@@ -1,7 +1,7 @@
 package org.hito.identity;
 
 import java.util.UUID;
-import org.hito.platform.ProblemException;
+import org.hito.platform.problem.ProblemException;
 
 /**
  * Verifies the current user's password again before a binding action, throttled like a sign-in. Call it outside a
@@ -12,7 +12,7 @@ public interface PasswordConfirmation {
     /**
      * Whether this is the current user's password. Always false for a user who has no password.
      *
-     * @throws org.hito.platform.TooManyRequests after too many failures
+     * @throws org.hito.platform.problem.TooManyRequests after too many failures
      * @throws InvalidAccountData if the password is right, but was recently set through a mailed link
      */
     boolean matchesCurrentUser(String typed);

@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
-import org.hito.platform.NotAllowed;
 import org.hito.platform.Permission;
+import org.hito.platform.problem.NotAllowed;
 
 /** Looks up users, for other modules. Service accounts are found only by id, so nobody can choose one in place of a person. */
 public interface People {

@@ -2,8 +2,8 @@ package org.hito.identity;
 
 import java.util.Set;
 import java.util.UUID;
-import org.hito.platform.NotAllowed;
 import org.hito.platform.Permission;
+import org.hito.platform.problem.NotAllowed;
 import org.jspecify.annotations.Nullable;
 
 /**

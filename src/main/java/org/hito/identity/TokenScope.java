@@ -1,7 +1,7 @@
 package org.hito.identity;
 
-import org.hito.platform.NotAllowed;
 import org.hito.platform.Permission;
+import org.hito.platform.problem.NotAllowed;
 
 /** Limits what an API token may do. */
 public enum TokenScope {

@@ -4,7 +4,7 @@ import java.util.UUID;
 import org.hito.command.LocksInitiative;
 import org.hito.command.SubjectLoader;
 import org.hito.command.Target;
-import org.hito.platform.BadInput;
+import org.hito.platform.problem.BadInput;
 import org.springframework.stereotype.Component;
 
 /** Loads the initiative that a command acts on. */

@@ -1,7 +1,7 @@
 package org.hito.initiative;
 
 import org.hito.platform.Permission;
-import org.hito.platform.StateConflict;
+import org.hito.platform.problem.StateConflict;
 
 /** The life cycle of an initiative. Withdrawn and rejected ones are CLOSED. */
 public enum InitiativeStatus {

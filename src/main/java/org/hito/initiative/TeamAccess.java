@@ -8,9 +8,9 @@ import java.util.function.Supplier;
 import org.hito.form.FormOption;
 import org.hito.identity.People;
 import org.hito.identity.Role;
-import org.hito.platform.NotAllowed;
-import org.hito.platform.NotFound;
 import org.hito.platform.Permission;
+import org.hito.platform.problem.NotAllowed;
+import org.hito.platform.problem.NotFound;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 

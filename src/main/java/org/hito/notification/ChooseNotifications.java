@@ -16,8 +16,8 @@ import org.hito.command.InputCommand;
 import org.hito.command.None;
 import org.hito.command.Target;
 import org.hito.command.Versioned;
-import org.hito.platform.BadInput;
 import org.hito.platform.Permission;
+import org.hito.platform.problem.BadInput;
 import org.jspecify.annotations.Nullable;
 
 /** Sets how often the current user receives each kind of mail, and in which language. */

@@ -2,8 +2,8 @@ package org.hito.notification;
 
 import java.time.Instant;
 import java.time.LocalDate;
-import org.hito.platform.CommunityCalendar;
-import org.hito.platform.WorkingDays;
+import org.hito.platform.community.CommunityCalendar;
+import org.hito.platform.community.WorkingDays;
 import org.springframework.stereotype.Component;
 
 /** Calculates when reminders and the daily mail are due on working days, in the community's time zone. */

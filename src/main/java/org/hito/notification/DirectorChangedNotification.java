@@ -15,7 +15,7 @@ import org.hito.initiative.team.DirectorChangeKind;
 import org.hito.initiative.team.DirectorChanged;
 import org.hito.platform.ActingUser;
 import org.hito.platform.CurrentUser;
-import org.hito.platform.web.DateFormatter;
+import org.hito.platform.i18n.DateFormatter;
 import org.springframework.context.event.EventListener;
 import org.springframework.stereotype.Component;
 

@@ -17,7 +17,7 @@ import org.hito.council.minutes.SignsAs;
 import org.hito.council.minutes.comment.DraftReaders;
 import org.hito.council.minutes.comment.DraftShared;
 import org.hito.council.minutes.comment.EndedCommentPeriods;
-import org.hito.platform.web.DateFormatter;
+import org.hito.platform.i18n.DateFormatter;
 import org.springframework.context.event.EventListener;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;

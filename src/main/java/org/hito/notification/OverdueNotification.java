@@ -19,7 +19,7 @@ import org.hito.council.minutes.signing.UnsignedMinutes;
 import org.hito.identity.People;
 import org.hito.identity.Role;
 import org.hito.initiative.TeamRole;
-import org.hito.platform.web.DateFormatter;
+import org.hito.platform.i18n.DateFormatter;
 import org.hito.workflow.deadline.Deadline;
 import org.hito.workflow.deadline.Deadlines;
 import org.springframework.stereotype.Component;

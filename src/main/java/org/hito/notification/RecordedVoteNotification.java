@@ -26,7 +26,7 @@ import org.hito.council.session.recordedvote.RecordedHands;
 import org.hito.council.session.recordedvote.RecordedVoteNotices;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
-import org.hito.platform.web.DateFormatter;
+import org.hito.platform.i18n.DateFormatter;
 import org.springframework.context.MessageSource;
 import org.springframework.context.event.EventListener;
 import org.springframework.context.i18n.LocaleContextHolder;

@@ -11,9 +11,9 @@ import org.hito.command.SubjectLoader;
 import org.hito.command.Target;
 import org.hito.identity.People;
 import org.hito.identity.Role;
-import org.hito.platform.NotFound;
 import org.hito.platform.Permission;
-import org.hito.platform.StateConflict;
+import org.hito.platform.problem.NotFound;
+import org.hito.platform.problem.StateConflict;
 
 /** Queues an unsent mail for another attempt now. */
 @CommandRoute(

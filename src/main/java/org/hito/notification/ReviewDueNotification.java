@@ -12,7 +12,7 @@ import org.hito.council.item.ItemTitles;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.Initiatives;
 import org.hito.initiative.TeamRole;
-import org.hito.platform.web.DateFormatter;
+import org.hito.platform.i18n.DateFormatter;
 import org.springframework.context.event.EventListener;
 import org.springframework.stereotype.Component;
 

@@ -13,7 +13,7 @@ import org.hito.council.round.lifecycle.RoundAdjourned;
 import org.hito.council.round.lifecycle.RoundLapsed;
 import org.hito.council.round.matter.RoundRecalled;
 import org.hito.council.rule.Outcome;
-import org.hito.platform.web.DateFormatter;
+import org.hito.platform.i18n.DateFormatter;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;
 import org.springframework.context.event.EventListener;

@@ -9,8 +9,8 @@ import java.util.Optional;
 import java.util.UUID;
 import org.hito.council.agenda.RoundDeadlineFinder;
 import org.hito.council.round.Round;
-import org.hito.platform.CommunityCalendar;
-import org.hito.platform.WorkingDays;
+import org.hito.platform.community.CommunityCalendar;
+import org.hito.platform.community.WorkingDays;
 import org.springframework.stereotype.Component;
 
 /**

@@ -14,7 +14,7 @@ import org.hito.council.round.matter.EarlierSubmissions;
 import org.hito.council.round.matter.ItemSummaries;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.Initiatives;
-import org.hito.platform.web.DateFormatter;
+import org.hito.platform.i18n.DateFormatter;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;

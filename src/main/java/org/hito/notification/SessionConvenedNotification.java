@@ -27,7 +27,7 @@ import org.hito.council.session.convening.SessionCancelled;
 import org.hito.council.session.convening.SessionConvened;
 import org.hito.council.session.convening.SessionMoved;
 import org.hito.council.session.convening.SessionRelocated;
-import org.hito.platform.web.DateFormatter;
+import org.hito.platform.i18n.DateFormatter;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;
 import org.springframework.context.event.EventListener;

@@ -3,6 +3,7 @@ package org.hito.platform;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.hito.platform.problem.ProblemException;
 import org.jspecify.annotations.Nullable;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.web.context.request.RequestAttributes;

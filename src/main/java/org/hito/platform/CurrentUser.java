@@ -2,6 +2,7 @@ package org.hito.platform;
 
 import java.util.UUID;
 import java.util.function.Supplier;
+import org.hito.platform.problem.NotAllowed;
 import org.jspecify.annotations.Nullable;
 import org.springframework.security.core.context.SecurityContextHolder;
 import org.springframework.stereotype.Component;

@@ -1,6 +1,7 @@
 package org.hito.platform;
 
 import java.util.Arrays;
+import org.hito.platform.problem.BadInput;
 import org.jspecify.annotations.Nullable;
 
 /** Parses an enum constant from its exact name. Throws {@link BadInput} for an unknown name. */

@@ -2,6 +2,7 @@ package org.hito.platform;
 
 import java.util.Optional;
 import java.util.UUID;
+import org.hito.platform.problem.NotFound;
 import org.jspecify.annotations.Nullable;
 import org.springframework.util.StringUtils;
 

@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.hito.platform.past.AsOfTime;
 import org.jspecify.annotations.Nullable;
 import org.springframework.web.context.request.RequestAttributes;
 import org.springframework.web.context.request.RequestContextHolder;
@@ -50,7 +51,7 @@ public final class RequestCache {
     }
 
     /** Caches nothing during this work, which changes data although the request only reads. */
-    static <T> T suspended(Supplier<T> work) {
+    public static <T> T suspended(Supplier<T> work) {
         RequestAttributes request = RequestContextHolder.currentRequestAttributes();
         request.setAttribute(WRITING, true, RequestAttributes.SCOPE_REQUEST);
         try {
@@ -124,7 +125,7 @@ public final class RequestCache {
     }
 
     /** Returns the current request if it is read-only, otherwise null. */
-    static @Nullable RequestAttributes readOnlyRequest() {
+    public static @Nullable RequestAttributes readOnlyRequest() {
         return RequestContextHolder.getRequestAttributes() instanceof ServletRequestAttributes request
                         && request.getRequest().getAttribute(WRITING) == null
                         && (request.getRequest().getMethod().equals("GET")

@@ -5,6 +5,7 @@ import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
+import org.hito.platform.text.InvisibleCharacters;
 
 /**
  * Marks a handler parameter or a component of a command's input that is passed on exactly as it was sent, such as a

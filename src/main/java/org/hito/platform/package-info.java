@@ -1,7 +1,4 @@
-/**
- * Infrastructure that every module uses: the current user, permissions, errors, paging, the clock and the page layout.
- * It also starts the database, writes backups and reads the tables as of a past date.
- */
+/** Infrastructure that every module uses. This package has the current user, permissions, the clock and a request's own state. */
 @ApplicationModule(
         allowedDependencies = {},
         type = ApplicationModule.Type.OPEN)
@@ -11,5 +8,6 @@
 @NullMarked
 package org.hito.platform;
 
+import org.hito.platform.sql.Tables;
 import org.jspecify.annotations.NullMarked;
 import org.springframework.modulith.ApplicationModule;

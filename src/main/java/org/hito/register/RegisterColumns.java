@@ -11,12 +11,12 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.hito.audit.record.Audited;
-import org.hito.platform.RecordField;
 import org.hito.platform.list.Column;
 import org.hito.platform.list.ColumnType;
 import org.hito.platform.list.RecordList;
 import org.hito.platform.list.SortKey;
 import org.hito.platform.list.SqlSource;
+import org.hito.platform.sql.RecordField;
 import org.jspecify.annotations.Nullable;
 import org.springframework.util.ClassUtils;
 

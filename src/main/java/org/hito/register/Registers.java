@@ -2,7 +2,7 @@ package org.hito.register;
 
 import org.hito.audit.record.Aspect;
 import org.hito.audit.record.RecordType;
-import org.hito.platform.CommunityCalendar;
+import org.hito.platform.community.CommunityCalendar;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.stereotype.Component;
 import org.springframework.util.function.SingletonSupplier;

@@ -33,7 +33,7 @@ import org.hito.identity.People;
 import org.hito.identity.Role;
 import org.hito.initiative.RecordAccess;
 import org.hito.initiative.TeamAccess;
-import org.hito.platform.NotFound;
+import org.hito.platform.problem.NotFound;
 import org.hito.workflow.task.form.FormPrefill;
 import org.hito.workflow.task.form.TaskForms;
 import org.jspecify.annotations.Nullable;

@@ -17,7 +17,7 @@ import org.hito.audit.record.Aspect;
 import org.hito.audit.record.RecordType;
 import org.hito.audit.record.RecordTypes;
 import org.hito.platform.Ids;
-import org.hito.platform.Rows;
+import org.hito.platform.sql.Rows;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.context.support.DefaultMessageSourceResolvable;

@@ -18,7 +18,7 @@ import org.hito.council.item.FrozenDocumentRenderer;
 import org.hito.council.item.FrozenDocuments;
 import org.hito.document.DocumentView;
 import org.hito.document.FrozenFileReferences;
-import org.hito.platform.Rows;
+import org.hito.platform.sql.Rows;
 import org.hito.workflow.task.answer.DoneStep;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;

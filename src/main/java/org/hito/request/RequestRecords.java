@@ -14,7 +14,7 @@ import org.hito.audit.record.RetentionClass;
 import org.hito.audit.record.Searchable;
 import org.hito.initiative.page.InitiativeSection;
 import org.hito.initiative.page.SectionPage;
-import org.hito.workflow.region.RequestModel;
+import org.hito.workflow.validation.RequestModel;
 import org.springframework.context.annotation.Bean;
 import org.springframework.stereotype.Component;
 

@@ -21,7 +21,7 @@ import org.hito.identity.PersonView;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.Initiatives;
-import org.hito.platform.NotFound;
+import org.hito.platform.problem.NotFound;
 import org.hito.request.RequestAmounts.RequestedAmount;
 import org.hito.workflow.engine.Models;
 import org.hito.workflow.task.answer.AnswerDifference;

@@ -9,7 +9,7 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hito.initiative.Team;
-import org.hito.platform.web.DateFormatter;
+import org.hito.platform.i18n.DateFormatter;
 import org.hito.workflow.task.answer.AnswerDifference;
 import org.hito.workflow.task.answer.AnswerDifferences;
 import org.hito.workflow.task.answer.ReplacedAnswer;

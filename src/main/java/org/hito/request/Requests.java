@@ -12,9 +12,9 @@ import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.Team;
 import org.hito.initiative.TeamAccess;
 import org.hito.platform.Ids;
-import org.hito.platform.NotFound;
 import org.hito.platform.list.SqlSource;
 import org.hito.platform.past.AsOfReader;
+import org.hito.platform.problem.NotFound;
 import org.hito.workflow.task.MyTasks;
 import org.springframework.stereotype.Component;
 

@@ -18,7 +18,7 @@ import org.hito.council.item.Question;
 import org.hito.council.item.TitleTemplates;
 import org.hito.council.round.matter.OpenItem;
 import org.hito.initiative.Initiatives;
-import org.hito.platform.StateConflict;
+import org.hito.platform.problem.StateConflict;
 import org.hito.workflow.task.answer.DoneStep;
 import org.hito.workflow.task.answer.StepAnswers;
 import org.springframework.context.MessageSource;

@@ -21,7 +21,7 @@
             "platform",
             "workflow :: assignment",
             "workflow :: engine",
-            "workflow :: region",
+            "workflow :: validation",
             "workflow :: task",
             "workflow :: teamwork"
         })
@@ -30,8 +30,8 @@
 @NullMarked
 package org.hito.request;
 
-import org.hito.platform.Tables;
-import org.hito.platform.web.ApiSubject;
-import org.hito.platform.web.ApiTag;
+import org.hito.platform.openapi.ApiSubject;
+import org.hito.platform.openapi.ApiTag;
+import org.hito.platform.sql.Tables;
 import org.jspecify.annotations.NullMarked;
 import org.springframework.modulith.ApplicationModule;

@@ -22,7 +22,7 @@ import org.hito.audit.RecordCheck;
 import org.hito.notification.MailTest;
 import org.hito.notification.Mailbox;
 import org.hito.onboarding.SixYearCluster;
-import org.hito.platform.CommunityCalendar;
+import org.hito.platform.community.CommunityCalendar;
 import org.hito.testing.Api;
 import org.hito.testing.As;
 import org.hito.testing.AtDepth;

@@ -15,7 +15,7 @@ import org.apache.commons.codec.digest.DigestUtils;
 import org.hito.assurance.proof.UnpackedProof;
 import org.hito.browser.Visitor.Screen;
 import org.hito.journey.ApiClient;
-import org.hito.platform.CommunityCalendar;
+import org.hito.platform.community.CommunityCalendar;
 import org.hito.testing.As;
 import org.hito.testing.AtDepth;
 import org.hito.testing.Depth;

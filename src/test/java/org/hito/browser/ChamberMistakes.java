@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.UnaryOperator;
-import org.hito.platform.TaxId;
+import org.hito.platform.colombia.TaxId;
 import org.hito.testing.Api;
 import org.springframework.mock.web.MockMultipartFile;
 import tools.jackson.databind.JsonNode;

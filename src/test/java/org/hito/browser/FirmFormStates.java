@@ -12,7 +12,7 @@ import org.hito.firms.deal.SalesFollowUp;
 import org.hito.firms.question.OutcomeQuestionScheduler;
 import org.hito.firms.service.ServiceLine;
 import org.hito.organisation.register.ActorKind;
-import org.hito.platform.TaxId;
+import org.hito.platform.colombia.TaxId;
 import org.hito.testing.Answer;
 import org.hito.testing.As;
 import org.hito.testing.Community;

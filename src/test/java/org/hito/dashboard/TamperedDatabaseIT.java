@@ -35,7 +35,7 @@ import org.hito.audit.RecordCheck;
 import org.hito.audit.SecondInstance;
 import org.hito.audit.record.PastRecordCheck;
 import org.hito.audit.record.SearchIndexCheck;
-import org.hito.platform.Cursor;
+import org.hito.platform.sql.Cursor;
 import org.hito.testing.Answer;
 import org.hito.testing.As;
 import org.hito.testing.AtDepth;

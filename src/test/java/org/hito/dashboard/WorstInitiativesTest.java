@@ -11,7 +11,7 @@ import org.hito.council.rule.CouncilRule;
 import org.hito.initiative.Initiatives;
 import org.hito.initiative.Phase;
 import org.hito.initiative.Registration;
-import org.hito.platform.CommunityCalendar;
+import org.hito.platform.community.CommunityCalendar;
 import org.hito.testing.Answer;
 import org.hito.testing.As;
 import org.hito.testing.Community;

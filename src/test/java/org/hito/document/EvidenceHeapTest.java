@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.hito.platform.ProblemException;
+import org.hito.platform.problem.ProblemException;
 import org.hito.testing.AtDepth;
 import org.hito.testing.ChildJvm;
 import org.hito.testing.Depth;

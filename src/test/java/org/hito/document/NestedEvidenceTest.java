@@ -15,7 +15,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.hito.document.format.Candidate;
 import org.hito.document.format.Inspection;
-import org.hito.platform.ProblemException;
+import org.hito.platform.problem.ProblemException;
 import org.hito.testing.Archives;
 import org.hito.testing.Mutator;
 import org.hito.testing.Pdfs;

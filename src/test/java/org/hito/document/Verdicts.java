@@ -1,6 +1,6 @@
 package org.hito.document;
 
-import org.hito.platform.ProblemException;
+import org.hito.platform.problem.ProblemException;
 import org.springframework.core.io.ByteArrayResource;
 
 /** States what {@link FileCheck} decides in one word. */

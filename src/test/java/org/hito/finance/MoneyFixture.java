@@ -20,7 +20,7 @@ import org.hito.operation.closing.ClosureOpenItems;
 import org.hito.operation.closing.WindUpInitiative;
 import org.hito.organisation.register.KnownFirm;
 import org.hito.organisation.register.ParticipantRegister;
-import org.hito.platform.CommunityCalendar;
+import org.hito.platform.community.CommunityCalendar;
 import org.hito.project.register.Budget;
 import org.hito.project.register.ExpectedResult;
 import org.hito.project.register.Gate;

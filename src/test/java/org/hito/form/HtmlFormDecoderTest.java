@@ -8,7 +8,7 @@ import static org.hito.form.TestForms.json;
 import java.math.BigDecimal;
 import java.util.Locale;
 import org.hito.form.typed.TypedNumberParser;
-import org.hito.platform.TooLarge;
+import org.hito.platform.problem.TooLarge;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

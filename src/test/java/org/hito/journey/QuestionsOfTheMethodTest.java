@@ -18,7 +18,7 @@ import org.hito.creation.phase.CreationFixture.Stage;
 import org.hito.form.SchemaClient;
 import org.hito.initiative.InitiativeStatus;
 import org.hito.organisation.register.KnownFirm;
-import org.hito.platform.CommunityCalendar;
+import org.hito.platform.community.CommunityCalendar;
 import org.hito.testing.Answer;
 import org.hito.testing.As;
 import org.hito.testing.HitoTest;

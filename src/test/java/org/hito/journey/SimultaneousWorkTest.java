@@ -28,7 +28,7 @@ import org.hito.audit.Difference;
 import org.hito.audit.RecordAlarm;
 import org.hito.audit.RecordAlarms;
 import org.hito.platform.MovableClock;
-import org.hito.platform.WaitLimit;
+import org.hito.platform.lock.WaitLimit;
 import org.hito.testing.AtDepth;
 import org.hito.testing.Depth;
 import org.hito.testing.OtherInstanceLock;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Clock;
 import org.hito.notification.smtp.SmtpConfiguration;
-import org.hito.platform.CommunityProfile;
+import org.hito.platform.community.CommunityProfile;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;

@@ -13,7 +13,7 @@ import org.hito.creation.phase.CreationFixture;
 import org.hito.creation.phase.CreationFixture.Stage;
 import org.hito.initiative.Team;
 import org.hito.initiative.TeamRole;
-import org.hito.platform.TaxId;
+import org.hito.platform.colombia.TaxId;
 import org.hito.testing.Answer;
 import org.hito.testing.As;
 import org.junit.jupiter.api.BeforeEach;

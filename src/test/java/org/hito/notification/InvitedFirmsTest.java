@@ -15,7 +15,7 @@ import org.hito.creation.phase.CreationFixture.Stage;
 import org.hito.organisation.register.ActorKind;
 import org.hito.organisation.register.OrganisationFacts;
 import org.hito.organisation.register.ParticipantRegister;
-import org.hito.platform.CommunityCalendar;
+import org.hito.platform.community.CommunityCalendar;
 import org.hito.testing.Answer;
 import org.hito.testing.As;
 import org.jspecify.annotations.Nullable;

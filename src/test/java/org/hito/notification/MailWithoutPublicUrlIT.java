@@ -18,7 +18,7 @@ import org.hito.integration.event.CloudEvents;
 import org.hito.integration.event.Event;
 import org.hito.notification.smtp.ScriptedSmtp;
 import org.hito.notification.smtp.SmtpSender;
-import org.hito.platform.CommunityProfile;
+import org.hito.platform.community.CommunityProfile;
 import org.hito.platform.web.PublicUrl;
 import org.hito.testing.Answer;
 import org.hito.testing.As;

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 import org.hito.council.rule.Vote;
 import org.hito.creation.phase.CreationFixture.Stage;
 import org.hito.onboarding.TestWorkbook.Formatted;
-import org.hito.platform.InvalidData;
+import org.hito.platform.problem.InvalidData;
 import org.hito.testing.Answer;
 import org.hito.testing.AtDepth;
 import org.hito.testing.Depth;

@@ -10,6 +10,8 @@ import java.time.LocalDate;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
 import org.hito.council.round.CouncilFixture;
+import org.hito.platform.community.CommunityCalendar;
+import org.hito.platform.community.CommunityProfile;
 import org.hito.testing.As;
 import org.hito.testing.HitoTest;
 import org.junit.jupiter.api.Test;

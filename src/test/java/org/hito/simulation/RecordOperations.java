@@ -9,7 +9,7 @@ import static org.hito.simulation.Operation.put;
 
 import java.util.List;
 import java.util.Map;
-import org.hito.platform.TaxId;
+import org.hito.platform.colombia.TaxId;
 import tools.jackson.databind.node.NullNode;
 
 /** How people record firms, results and the team's own work. */

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 import org.hito.modelling.editor.GuidedEditor;
 import org.hito.testing.Archives;
 import org.hito.testing.RequestModelBuilder;
-import org.hito.workflow.region.RandomChange;
+import org.hito.workflow.validation.RandomChange;
 import org.springframework.mock.web.MockMultipartFile;
 
 /** Generates releases of a chamber's own models. Each has the travel request of the demonstration, and two requests with reviews. */

@@ -11,7 +11,7 @@ import org.hito.identity.TokenScope;
 import org.hito.identity.token.TokenTerms;
 import org.hito.identity.token.Tokens;
 import org.hito.identity.web.TestSessions;
-import org.hito.platform.CommunityCalendar;
+import org.hito.platform.community.CommunityCalendar;
 import org.springframework.boot.test.context.TestComponent;
 import org.springframework.http.HttpHeaders;
 import org.springframework.security.test.web.servlet.request.SecurityMockMvcRequestPostProcessors;

@@ -12,7 +12,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.hito.platform.ProblemException;
+import org.hito.platform.problem.ProblemException;
 import org.junit.jupiter.api.Assertions;
 
 /** Damages valid input at random. A seed always gives the same damage, so that a failure can be repeated. */

@@ -11,11 +11,11 @@ import java.time.LocalDate;
 import java.time.ZoneId;
 import java.time.temporal.ChronoUnit;
 import org.camunda.bpm.engine.impl.util.ClockUtil;
-import org.hito.platform.CommunityCalendar;
-import org.hito.platform.CommunityProfile;
 import org.hito.platform.MovableClock;
 import org.hito.platform.SystemTime;
-import org.hito.platform.WorkingDays;
+import org.hito.platform.community.CommunityCalendar;
+import org.hito.platform.community.CommunityProfile;
+import org.hito.platform.community.WorkingDays;
 
 /**
  * The time in tests. Each JVM starts at the {@link StartDate}, whatever the machine's clock says, and runs on from there. Hito,

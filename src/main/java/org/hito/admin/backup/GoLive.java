@@ -8,7 +8,7 @@ import org.hito.command.None;
 import org.hito.identity.People;
 import org.hito.identity.Role;
 import org.hito.platform.Permission;
-import org.hito.platform.StateConflict;
+import org.hito.platform.problem.StateConflict;
 import org.springframework.http.HttpStatus;
 
 /**

@@ -20,7 +20,7 @@ import org.hito.identity.People;
 import org.hito.identity.Role;
 import org.hito.identity.erasure.DataErased;
 import org.hito.identity.erasure.ErasureHistory;
-import org.hito.platform.NotFound;
+import org.hito.platform.problem.NotFound;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

@@ -2,8 +2,8 @@ package org.hito.admin.export;
 
 import java.util.List;
 import java.util.stream.Collectors;
-import org.hito.platform.DirectTableAccess;
-import org.hito.platform.Rows;
+import org.hito.platform.sql.DirectTableAccess;
+import org.hito.platform.sql.Rows;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.UUID;
 import org.hito.identity.People;
 import org.hito.identity.Role;
-import org.hito.platform.BadInput;
+import org.hito.platform.problem.BadInput;
 import org.hito.spreadsheet.mapping.Answers;
 import org.hito.spreadsheet.mapping.ImportSchema;
 import org.hito.spreadsheet.mapping.MappedSheet;

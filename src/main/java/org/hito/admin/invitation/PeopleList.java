@@ -6,7 +6,7 @@ import java.util.Set;
 import java.util.UUID;
 import org.hito.identity.Role;
 import org.hito.identity.SeatsToFill;
-import org.hito.platform.InvalidData;
+import org.hito.platform.problem.InvalidData;
 import org.hito.spreadsheet.mapping.ImportWarning;
 import org.hito.spreadsheet.mapping.ProblemGroup;
 import org.jspecify.annotations.Nullable;

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.hito.platform.TooLarge;
+import org.hito.platform.problem.TooLarge;
 import org.hito.spreadsheet.mapping.Answers;
 import org.hito.spreadsheet.mapping.ColumnChoice;
 import org.hito.spreadsheet.mapping.ImportField;

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.hito.platform.NameNormaliser;
+import org.hito.platform.text.NameNormaliser;
 import org.hito.spreadsheet.mapping.MappedSheet;
 import org.hito.spreadsheet.table.Cell;
 import org.hito.spreadsheet.table.CellError;

@@ -7,7 +7,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hito.identity.SeatsToFill;
 import org.hito.identity.person.PersonRules;
-import org.hito.platform.NameNormaliser;
+import org.hito.platform.text.NameNormaliser;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;
 

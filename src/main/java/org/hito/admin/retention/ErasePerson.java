@@ -15,7 +15,7 @@ import org.hito.identity.SeatsOfPerson;
 import org.hito.identity.erasure.Erasure;
 import org.hito.identity.erasure.ErasureReason;
 import org.hito.platform.Permission;
-import org.hito.platform.StateConflict;
+import org.hito.platform.problem.StateConflict;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.http.HttpStatus;

@@ -6,7 +6,7 @@ import org.hito.identity.People;
 import org.hito.identity.PersonView;
 import org.hito.identity.erasure.Erasure;
 import org.hito.identity.erasure.ErasureHistory;
-import org.hito.platform.NotFound;
+import org.hito.platform.problem.NotFound;
 import org.springframework.stereotype.Component;
 
 /** Shows administrators and auditors what {@link ErasePerson} would erase, or has erased. */

@@ -5,7 +5,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
 import org.hito.identity.People;
-import org.hito.platform.NotFound;
+import org.hito.platform.problem.NotFound;
 import org.hito.workflow.task.TaskNames;
 import org.hito.workflow.task.TaskOperations;
 import org.jspecify.annotations.Nullable;

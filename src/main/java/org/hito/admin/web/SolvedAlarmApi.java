@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 import org.hito.admin.SolvedAlarms;
 import org.hito.audit.AuditLogAlarm;
 import org.hito.audit.RecordAlarm;
-import org.hito.platform.CommunityCalendar;
+import org.hito.platform.community.CommunityCalendar;
 import org.jspecify.annotations.Nullable;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RequestMapping;

@@ -8,9 +8,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
-import org.hito.platform.ProblemException;
-import org.hito.platform.Savepoints;
-import org.hito.platform.StateConflict;
+import org.hito.platform.problem.ProblemException;
+import org.hito.platform.problem.StateConflict;
+import org.hito.platform.sql.Savepoints;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.stereotype.Component;
 

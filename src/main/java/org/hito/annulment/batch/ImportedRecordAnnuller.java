@@ -13,8 +13,8 @@ import org.hito.annulment.Annulments;
 import org.hito.annulment.DependentRecords;
 import org.hito.audit.History;
 import org.hito.command.Target;
-import org.hito.platform.ProblemException;
-import org.hito.platform.Savepoints;
+import org.hito.platform.problem.ProblemException;
+import org.hito.platform.sql.Savepoints;
 import org.springframework.stereotype.Component;
 
 /** Reverses imported records one by one with their ordinary annulment, unless they have been changed or used since. */

@@ -10,11 +10,11 @@ import org.hito.annulment.AnnullableRecord;
 import org.hito.annulment.AnnullableRecordLoader;
 import org.hito.annulment.DependentRecords;
 import org.hito.audit.record.PagePath;
-import org.hito.platform.AsOfTime;
 import org.hito.platform.Ids;
 import org.hito.platform.Permission;
-import org.hito.platform.ProblemException;
-import org.hito.platform.StateConflict;
+import org.hito.platform.past.AsOfTime;
+import org.hito.platform.problem.ProblemException;
+import org.hito.platform.problem.StateConflict;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 

@@ -21,7 +21,7 @@ import org.hito.assessment.questionnaire.SourceTable.Column;
 import org.hito.audit.record.LiveColumn.Type;
 import org.hito.audit.record.LiveTable;
 import org.hito.integration.table.CitedRow;
-import org.hito.platform.web.DateFormatter;
+import org.hito.platform.i18n.DateFormatter;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;

@@ -21,8 +21,8 @@ import org.hito.initiative.Initiative;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.integration.table.CitedRow;
 import org.hito.integration.table.LiveTableReader;
-import org.hito.platform.CommunityCalendar;
 import org.hito.platform.Ids;
+import org.hito.platform.community.CommunityCalendar;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 

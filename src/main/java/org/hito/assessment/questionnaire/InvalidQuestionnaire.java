@@ -1,7 +1,7 @@
 package org.hito.assessment.questionnaire;
 
 import java.util.List;
-import org.hito.platform.InvalidData;
+import org.hito.platform.problem.InvalidData;
 
 /** Thrown when a questionnaire file is invalid. It lists all the errors. */
 public class InvalidQuestionnaire extends InvalidData {

@@ -6,7 +6,7 @@ import java.time.Period;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.hito.platform.SearchPatterns;
+import org.hito.platform.text.SearchPatterns;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.hito.audit.record.LiveColumn.Type;
 import org.hito.integration.table.CitedRow;
-import org.hito.platform.SearchPatterns;
+import org.hito.platform.text.SearchPatterns;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -9,7 +9,7 @@ import java.util.stream.Collectors;
 import org.hito.audit.record.LiveColumn;
 import org.hito.audit.record.LiveTable;
 import org.hito.audit.record.LiveTables;
-import org.hito.platform.web.SearchableMessageSource;
+import org.hito.platform.i18n.SearchableMessageSource;
 import org.springframework.stereotype.Component;
 import org.springframework.util.function.SingletonSupplier;
 

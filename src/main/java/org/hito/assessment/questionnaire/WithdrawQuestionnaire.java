@@ -5,7 +5,7 @@ import org.hito.command.CommandRoute;
 import org.hito.command.Irreversible;
 import org.hito.command.None;
 import org.hito.platform.Permission;
-import org.hito.platform.StateConflict;
+import org.hito.platform.problem.StateConflict;
 import org.springframework.http.HttpStatus;
 
 /** An administrator withdraws an uploaded assessment questionnaire. The to-dos that were created from it remain. */

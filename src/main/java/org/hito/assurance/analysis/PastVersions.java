@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hito.form.FormTexts;
-import org.hito.platform.NotFound;
+import org.hito.platform.problem.NotFound;
 import org.hito.workflow.engine.Decisions;
 import org.hito.workflow.engine.DeployedForms;
 import org.hito.workflow.engine.DeployedForms.DeployedForm;

@@ -9,7 +9,7 @@ import org.hito.identity.PersonView;
 import org.hito.identity.Role;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.Team;
-import org.hito.platform.NotAllowed;
+import org.hito.platform.problem.NotAllowed;
 import org.hito.workflow.engine.ProcessStatistics.Runs;
 import org.hito.workflow.task.step.TasksOfProcess;
 import org.jspecify.annotations.Nullable;

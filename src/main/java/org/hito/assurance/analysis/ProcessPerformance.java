@@ -19,7 +19,7 @@ import org.hito.assurance.analysis.PerformanceReport.ReleaseMetrics;
 import org.hito.assurance.analysis.PerformanceReport.StepMetrics;
 import org.hito.assurance.analysis.PerformanceScope.Scope;
 import org.hito.assurance.analysis.StepDurations.Query;
-import org.hito.platform.NotFound;
+import org.hito.platform.problem.NotFound;
 import org.hito.workflow.engine.ModelBranches;
 import org.hito.workflow.engine.ModelBranches.Branch;
 import org.hito.workflow.engine.Models;

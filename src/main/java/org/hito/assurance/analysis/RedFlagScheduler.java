@@ -2,7 +2,7 @@ package org.hito.assurance.analysis;
 
 import java.time.Duration;
 import java.time.LocalDate;
-import org.hito.platform.CommunityCalendar;
+import org.hito.platform.community.CommunityCalendar;
 import org.jspecify.annotations.Nullable;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;

@@ -21,7 +21,7 @@ import org.hito.history.AuditNames;
 import org.hito.history.LiveDiagram;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.platform.Ids;
-import org.hito.platform.NotFound;
+import org.hito.platform.problem.NotFound;
 import org.hito.workflow.engine.Models;
 import org.hito.workflow.engine.StepTimes;
 import org.hito.workflow.engine.StepTimes.Stay;

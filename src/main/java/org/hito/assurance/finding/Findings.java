@@ -9,10 +9,10 @@ import org.hito.command.Target;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
 import org.hito.identity.Role;
-import org.hito.platform.NotFound;
-import org.hito.platform.PageOf;
 import org.hito.platform.list.SqlSource;
 import org.hito.platform.past.AsOfReader;
+import org.hito.platform.problem.NotFound;
+import org.hito.platform.sql.PageOf;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 

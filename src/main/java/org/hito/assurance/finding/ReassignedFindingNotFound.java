@@ -1,6 +1,6 @@
 package org.hito.assurance.finding;
 
-import org.hito.platform.NotFound;
+import org.hito.platform.problem.NotFound;
 
 /**
  * Thrown when a user opens an auditor's finding that has been reassigned from them to somebody else. They already know

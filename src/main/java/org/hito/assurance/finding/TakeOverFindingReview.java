@@ -10,7 +10,7 @@ import org.hito.identity.People;
 import org.hito.identity.PersonView;
 import org.hito.identity.Role;
 import org.hito.platform.Permission;
-import org.hito.platform.StateConflict;
+import org.hito.platform.problem.StateConflict;
 import org.hito.workflow.task.TaskOperations;
 import org.hito.workflow.task.pending.InAppNotifications;
 

@@ -13,7 +13,7 @@ import org.hito.audit.History;
 import org.hito.audit.HistoryQuery;
 import org.hito.audit.LogAuditEvents;
 import org.hito.history.InitiativeHistory;
-import org.hito.platform.CommunityCalendar;
+import org.hito.platform.community.CommunityCalendar;
 import org.hito.project.decision.GateDecisionView;
 import org.hito.project.decision.GateRegister;
 import org.jspecify.annotations.Nullable;

@@ -14,10 +14,10 @@ import org.hito.council.round.RoundStatus;
 import org.hito.creation.dossier.FrozenDossiers;
 import org.hito.identity.People;
 import org.hito.identity.Role;
-import org.hito.platform.CommunityProfile;
-import org.hito.platform.NotAllowed;
-import org.hito.platform.PageLimit;
-import org.hito.platform.PageOf;
+import org.hito.platform.community.CommunityProfile;
+import org.hito.platform.problem.NotAllowed;
+import org.hito.platform.sql.PageLimit;
+import org.hito.platform.sql.PageOf;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
 

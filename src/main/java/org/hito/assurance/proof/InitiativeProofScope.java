@@ -21,8 +21,8 @@ import org.hito.creation.dossier.FrozenDossiers;
 import org.hito.history.InitiativeHistory;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.InitiativeAccess;
-import org.hito.platform.PageLimit;
-import org.hito.platform.PageOf;
+import org.hito.platform.sql.PageLimit;
+import org.hito.platform.sql.PageOf;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
 

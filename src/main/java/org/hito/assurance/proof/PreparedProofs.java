@@ -20,7 +20,7 @@ import java.util.concurrent.Executors;
 import org.apache.commons.codec.digest.DigestUtils;
 import org.hito.identity.erasure.DataErased;
 import org.hito.identity.erasure.ErasureHistory;
-import org.hito.platform.WaitLimit;
+import org.hito.platform.lock.WaitLimit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

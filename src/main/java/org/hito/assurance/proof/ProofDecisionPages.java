@@ -17,7 +17,7 @@ import org.hito.audit.AuditedValue;
 import org.hito.council.item.ItemTitles;
 import org.hito.council.round.Round;
 import org.hito.council.round.RoundList;
-import org.hito.platform.web.DateFormatter;
+import org.hito.platform.i18n.DateFormatter;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 import org.thymeleaf.ITemplateEngine;

@@ -19,8 +19,8 @@ import org.hito.council.minutes.MinutesList;
 import org.hito.council.round.Round;
 import org.hito.council.round.RoundList;
 import org.hito.council.round.RoundStatus;
-import org.hito.platform.PageLimit;
-import org.hito.platform.PageOf;
+import org.hito.platform.sql.PageLimit;
+import org.hito.platform.sql.PageOf;
 import org.springframework.stereotype.Component;
 
 /**

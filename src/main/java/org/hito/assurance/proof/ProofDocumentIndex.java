@@ -18,7 +18,7 @@ import org.hito.audit.AuditStream;
 import org.hito.audit.History;
 import org.hito.history.AuditNames;
 import org.hito.history.InitiativeHistory;
-import org.hito.platform.web.DateFormatter;
+import org.hito.platform.i18n.DateFormatter;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 

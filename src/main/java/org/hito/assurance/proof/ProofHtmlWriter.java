@@ -21,7 +21,7 @@ import org.hito.history.AuditNames;
 import org.hito.history.DifferenceFormatter;
 import org.hito.history.InitiativeHistory;
 import org.hito.history.InitiativeHistory.DescribedEntry;
-import org.hito.platform.web.DateFormatter;
+import org.hito.platform.i18n.DateFormatter;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;
 import org.springframework.stereotype.Component;

@@ -25,7 +25,7 @@ import org.hito.council.round.recordedvote.PhonedVotes.PhonedVote;
 import org.hito.council.rule.RuleMessage;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
-import org.hito.platform.web.DateFormatter;
+import org.hito.platform.i18n.DateFormatter;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;

@@ -6,7 +6,7 @@ import java.util.UUID;
 import java.util.function.IntConsumer;
 import org.hito.platform.ActingUser;
 import org.hito.platform.CurrentUser;
-import org.hito.platform.Rendering;
+import org.hito.platform.print.Rendering;
 import org.springframework.stereotype.Component;
 
 /**

@@ -8,8 +8,8 @@ import org.hito.audit.HistoryEntry;
 import org.hito.audit.HistoryQuery;
 import org.hito.council.CouncilAuditEvents;
 import org.hito.council.item.Item;
-import org.hito.platform.PageLimit;
-import org.hito.platform.PageOf;
+import org.hito.platform.sql.PageLimit;
+import org.hito.platform.sql.PageOf;
 import org.hito.project.ProjectAuditEvents;
 import org.springframework.stereotype.Component;
 

@@ -17,7 +17,7 @@ import org.hito.initiative.Initiative;
 import org.hito.initiative.Initiatives;
 import org.hito.platform.ActingUser;
 import org.hito.platform.CurrentUser;
-import org.hito.platform.NameNormaliser;
+import org.hito.platform.text.NameNormaliser;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 

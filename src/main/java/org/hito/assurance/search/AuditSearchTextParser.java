@@ -16,7 +16,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.hito.platform.SearchPatterns;
+import org.hito.platform.text.SearchPatterns;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -3,7 +3,7 @@ package org.hito.assurance.search;
 import java.time.LocalDate;
 import java.util.Locale;
 import org.apache.commons.codec.digest.DigestUtils;
-import org.hito.platform.BadInput;
+import org.hito.platform.problem.BadInput;
 
 /**
  * What an auditor's sample is drawn from.

@@ -3,8 +3,8 @@ package org.hito.assurance.search;
 import java.time.LocalDate;
 import java.util.Objects;
 import java.util.stream.Stream;
-import org.hito.platform.BadInput;
-import org.hito.platform.CommunityCalendar;
+import org.hito.platform.community.CommunityCalendar;
+import org.hito.platform.problem.BadInput;
 import org.jspecify.annotations.Nullable;
 import org.springframework.format.annotation.DateTimeFormat;
 

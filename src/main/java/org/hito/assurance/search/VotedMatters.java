@@ -8,8 +8,8 @@ import java.util.UUID;
 import java.util.stream.Stream;
 import org.hito.audit.search.AuditSearchQueryBuilder;
 import org.hito.council.item.ItemTitles;
-import org.hito.platform.PageLimit;
-import org.hito.platform.SearchPatterns;
+import org.hito.platform.sql.PageLimit;
+import org.hito.platform.text.SearchPatterns;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 

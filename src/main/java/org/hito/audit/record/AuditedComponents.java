@@ -3,7 +3,7 @@ package org.hito.audit.record;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
-import org.hito.platform.RecordField;
+import org.hito.platform.sql.RecordField;
 
 /**
  * Adds the {@link Audited} components of a Java record to a {@code RecordType}, as the fields to write to the audit

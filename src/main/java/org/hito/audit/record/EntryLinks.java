@@ -11,7 +11,7 @@ import org.hito.audit.HistoryEntry;
 import org.hito.audit.record.Aspect.OtherLinks;
 import org.hito.audit.record.Aspect.Page;
 import org.hito.platform.Ids;
-import org.hito.platform.ProblemException;
+import org.hito.platform.problem.ProblemException;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 import org.springframework.util.function.SingletonSupplier;

@@ -24,7 +24,7 @@ import org.hito.audit.Comparison;
 import org.hito.audit.Difference;
 import org.hito.audit.RecordAlarms;
 import org.hito.audit.RecordCheck;
-import org.hito.platform.CommunityCalendar;
+import org.hito.platform.community.CommunityCalendar;
 import org.hito.platform.past.AsOfReader;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;

@@ -2,8 +2,8 @@ package org.hito.briefing.brief;
 
 import java.math.BigDecimal;
 import java.time.LocalDate;
-import org.hito.platform.web.Amounts;
-import org.hito.platform.web.DateFormatter;
+import org.hito.platform.i18n.Amounts;
+import org.hito.platform.i18n.DateFormatter;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;

@@ -2,8 +2,8 @@ package org.hito.briefing.brief;
 
 import java.util.Optional;
 import java.util.function.Supplier;
-import org.hito.platform.NotAllowed;
-import org.hito.platform.NotFound;
+import org.hito.platform.problem.NotAllowed;
+import org.hito.platform.problem.NotFound;
 
 /**
  * Reads one part of a voting brief or meeting pack, and returns empty if the current user may not see it, instead of

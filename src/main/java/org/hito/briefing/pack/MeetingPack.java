@@ -12,7 +12,7 @@ import org.hito.council.round.insession.AgendaVoteTransfers;
 import org.hito.council.session.AgendaPoint;
 import org.hito.council.session.AgendaStatus;
 import org.hito.council.session.Session;
-import org.hito.platform.Rendering;
+import org.hito.platform.print.Rendering;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 

@@ -1,7 +1,7 @@
 package org.hito.command.refused;
 
 import org.hito.platform.idempotency.HandlerTraits;
-import org.hito.platform.web.PostProcessorDialect;
+import org.hito.platform.layout.PostProcessorDialect;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.web.servlet.config.annotation.InterceptorRegistry;

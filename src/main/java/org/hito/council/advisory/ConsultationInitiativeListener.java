@@ -7,7 +7,7 @@ import org.hito.initiative.event.InitiativeClosed;
 import org.hito.initiative.event.InitiativeHeld;
 import org.hito.initiative.event.InitiativeResumed;
 import org.hito.initiative.event.InitiativeWithdrawn;
-import org.hito.platform.WorkingDays;
+import org.hito.platform.community.WorkingDays;
 import org.hito.workflow.engine.Processes;
 import org.hito.workflow.task.TaskOperations;
 import org.springframework.context.event.EventListener;

@@ -6,7 +6,7 @@ import java.util.Set;
 import java.util.UUID;
 import org.hito.initiative.InitiativeStatus;
 import org.hito.platform.Permission;
-import org.hito.platform.StateConflict;
+import org.hito.platform.problem.StateConflict;
 
 /**
  * The facts that decide what the current user may do with some consultations (questions put to an advisory council),

@@ -22,10 +22,10 @@ import org.hito.initiative.Phase;
 import org.hito.initiative.Team;
 import org.hito.initiative.TeamRole;
 import org.hito.platform.CurrentUser;
-import org.hito.platform.Cursor;
-import org.hito.platform.NotFound;
-import org.hito.platform.PageOf;
 import org.hito.platform.past.AsOfReader;
+import org.hito.platform.problem.NotFound;
+import org.hito.platform.sql.Cursor;
+import org.hito.platform.sql.PageOf;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 

@@ -9,8 +9,8 @@ import java.util.UUID;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.hito.council.session.SessionStatus;
-import org.hito.platform.CommunityCalendar;
-import org.hito.platform.Rows;
+import org.hito.platform.community.CommunityCalendar;
+import org.hito.platform.sql.Rows;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 

@@ -13,7 +13,7 @@ import org.hito.council.session.OfficerTerm;
 import org.hito.council.session.Officers;
 import org.hito.council.session.SessionAccess;
 import org.hito.platform.RequestCache;
-import org.hito.platform.Rows;
+import org.hito.platform.sql.Rows;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;

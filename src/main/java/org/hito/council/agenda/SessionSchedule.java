@@ -7,8 +7,8 @@ import java.util.UUID;
 import org.hito.council.session.SessionList;
 import org.hito.council.session.SessionStatus;
 import org.hito.initiative.Team;
-import org.hito.platform.CommunityCalendar;
-import org.hito.platform.Rows;
+import org.hito.platform.community.CommunityCalendar;
+import org.hito.platform.sql.Rows;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 

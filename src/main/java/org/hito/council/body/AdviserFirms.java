@@ -13,7 +13,7 @@ import org.hito.initiative.InitiativeAccess.Sight;
 import org.hito.initiative.Initiatives;
 import org.hito.initiative.lookup.FirmsOfCluster;
 import org.hito.initiative.lookup.KnownFirms;
-import org.hito.platform.StateConflict;
+import org.hito.platform.problem.StateConflict;
 import org.springframework.stereotype.Component;
 
 /**

@@ -11,8 +11,8 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 import org.hito.identity.SeatsOfPerson;
 import org.hito.identity.community.CommunitySettings;
-import org.hito.platform.CommunityCalendar;
 import org.hito.platform.RequestCache;
+import org.hito.platform.community.CommunityCalendar;
 import org.hito.platform.past.AsOfReader;
 import org.springframework.stereotype.Component;
 

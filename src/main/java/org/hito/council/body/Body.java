@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.UUID;
 import org.hito.council.rule.CouncilRule;
 import org.hito.platform.Permission;
-import org.hito.platform.StateConflict;
+import org.hito.platform.problem.StateConflict;
 import org.jspecify.annotations.Nullable;
 
 /**

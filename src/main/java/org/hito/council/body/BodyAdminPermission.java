@@ -2,8 +2,8 @@ package org.hito.council.body;
 
 import org.hito.identity.People;
 import org.hito.identity.Role;
-import org.hito.platform.NotAllowed;
 import org.hito.platform.Permission;
+import org.hito.platform.problem.NotAllowed;
 import org.springframework.stereotype.Component;
 
 /**

@@ -2,7 +2,7 @@ package org.hito.council.body;
 
 import java.util.UUID;
 import org.hito.council.rule.CouncilRule;
-import org.hito.platform.BadInput;
+import org.hito.platform.problem.BadInput;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -2,8 +2,8 @@ package org.hito.council.body;
 
 import org.hito.command.SubjectLoader;
 import org.hito.command.Target;
-import org.hito.platform.CommunityCalendar;
 import org.hito.platform.Ids;
+import org.hito.platform.community.CommunityCalendar;
 import org.springframework.stereotype.Component;
 
 /** Loads the council or committee that a command changes. */

@@ -18,10 +18,10 @@ import org.hito.command.InputCommand;
 import org.hito.command.Target;
 import org.hito.council.CouncilAuditEvents;
 import org.hito.council.rule.CouncilRule;
-import org.hito.platform.BadInput;
-import org.hito.platform.CommunityCalendar;
 import org.hito.platform.CurrentUser;
 import org.hito.platform.Permission;
+import org.hito.platform.community.CommunityCalendar;
+import org.hito.platform.problem.BadInput;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
 

@@ -5,7 +5,7 @@ import org.hito.command.ButtonCommand;
 import org.hito.command.CommandRoute;
 import org.hito.command.Irreversible;
 import org.hito.platform.Permission;
-import org.hito.platform.StateConflict;
+import org.hito.platform.problem.StateConflict;
 import org.springframework.context.ApplicationEventPublisher;
 
 /** The holder of a council seat or an administrator removes the seat's substitute voter, from today on. */

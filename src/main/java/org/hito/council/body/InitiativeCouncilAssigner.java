@@ -8,9 +8,9 @@ import org.hito.audit.SharedAuditEvents;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.InitiativeBodyRecords;
 import org.hito.initiative.Initiatives;
-import org.hito.platform.BadInput;
 import org.hito.platform.Permission;
-import org.hito.platform.StateConflict;
+import org.hito.platform.problem.BadInput;
+import org.hito.platform.problem.StateConflict;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 

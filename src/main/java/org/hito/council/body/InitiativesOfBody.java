@@ -2,7 +2,7 @@ package org.hito.council.body;
 
 import java.util.List;
 import java.util.UUID;
-import org.hito.platform.Rows;
+import org.hito.platform.sql.Rows;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 

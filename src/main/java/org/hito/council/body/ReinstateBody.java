@@ -3,9 +3,9 @@ package org.hito.council.body;
 import org.hito.command.ButtonCommand;
 import org.hito.command.CommandRoute;
 import org.hito.identity.community.CommunitySettingEditor;
-import org.hito.platform.CommunityCalendar;
 import org.hito.platform.Permission;
-import org.hito.platform.StateConflict;
+import org.hito.platform.community.CommunityCalendar;
+import org.hito.platform.problem.StateConflict;
 
 /** Makes a retired council or committee active again. Its seats are vacant. */
 @CommandRoute(

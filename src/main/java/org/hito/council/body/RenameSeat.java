@@ -14,7 +14,7 @@ import org.hito.command.InputCommand;
 import org.hito.command.Target;
 import org.hito.council.CouncilAuditEvents;
 import org.hito.platform.Permission;
-import org.hito.platform.StateConflict;
+import org.hito.platform.problem.StateConflict;
 import org.jspecify.annotations.Nullable;
 
 /**

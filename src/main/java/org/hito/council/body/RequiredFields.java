@@ -1,8 +1,8 @@
 package org.hito.council.body;
 
 import org.hito.command.InputCheck;
-import org.hito.platform.BadInput;
-import org.hito.platform.InvisibleCharacters;
+import org.hito.platform.problem.BadInput;
+import org.hito.platform.text.InvisibleCharacters;
 import org.jspecify.annotations.Nullable;
 
 /** Checks the required input fields of commands on councils and their seats. A missing field is a bad request. */

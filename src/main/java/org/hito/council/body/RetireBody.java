@@ -7,9 +7,9 @@ import org.hito.command.InputCommand;
 import org.hito.command.Irreversible;
 import org.hito.command.ReasonRequest;
 import org.hito.identity.community.CommunitySettings;
-import org.hito.platform.CommunityCalendar;
 import org.hito.platform.Permission;
-import org.hito.platform.StateConflict;
+import org.hito.platform.community.CommunityCalendar;
+import org.hito.platform.problem.StateConflict;
 
 /** Retires a council or committee that has no open work, and vacates its seats. Its decisions and minutes stay. */
 @CommandRoute(

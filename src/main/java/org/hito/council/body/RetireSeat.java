@@ -6,7 +6,7 @@ import org.hito.command.InputCommand;
 import org.hito.command.Irreversible;
 import org.hito.command.ReasonRequest;
 import org.hito.platform.Permission;
-import org.hito.platform.StateConflict;
+import org.hito.platform.problem.StateConflict;
 
 /** Removes a seat from a council or committee and ends its holder's term. Earlier votes and minutes keep the seat. */
 @CommandRoute(

@@ -6,7 +6,7 @@ import org.hito.council.rule.CouncilRule;
 import org.hito.council.rule.HeadCount;
 import org.hito.council.rule.RuleMessage;
 import org.hito.council.rule.VoteRequirement;
-import org.hito.platform.BadInput;
+import org.hito.platform.problem.BadInput;
 import org.jspecify.annotations.Nullable;
 
 /**

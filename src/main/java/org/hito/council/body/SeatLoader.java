@@ -9,12 +9,12 @@ import org.hito.command.SubjectLoader;
 import org.hito.command.Target;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
-import org.hito.platform.BadInput;
-import org.hito.platform.CommunityCalendar;
 import org.hito.platform.Ids;
-import org.hito.platform.NameNormaliser;
-import org.hito.platform.NotFound;
-import org.hito.platform.StateConflict;
+import org.hito.platform.community.CommunityCalendar;
+import org.hito.platform.problem.BadInput;
+import org.hito.platform.problem.NotFound;
+import org.hito.platform.problem.StateConflict;
+import org.hito.platform.text.NameNormaliser;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 

@@ -8,7 +8,7 @@ import java.util.stream.Stream;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
 import org.hito.identity.Role;
-import org.hito.platform.CommunityCalendar;
+import org.hito.platform.community.CommunityCalendar;
 import org.hito.workflow.task.pending.PendingAction;
 import org.hito.workflow.task.pending.PendingActions;
 import org.springframework.stereotype.Component;

@@ -5,7 +5,7 @@ import org.hito.command.ButtonCommand;
 import org.hito.command.CommandRoute;
 import org.hito.command.Irreversible;
 import org.hito.platform.Permission;
-import org.hito.platform.StateConflict;
+import org.hito.platform.problem.StateConflict;
 import org.springframework.context.ApplicationEventPublisher;
 
 /** Ends the tenure of a seat's holder, so that the seat is vacant from today. Ballots that the holder has cast remain valid. */

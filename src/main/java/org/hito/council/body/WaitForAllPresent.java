@@ -5,8 +5,8 @@ import java.util.Deque;
 import org.hito.command.ButtonCommand;
 import org.hito.command.CommandRoute;
 import org.hito.command.None;
-import org.hito.platform.CommunityCalendar;
 import org.hito.platform.Permission;
+import org.hito.platform.community.CommunityCalendar;
 
 /**
  * Makes votes at a body's sessions stay open until everyone present has voted. It switches on {@code waitForAllPresent} in

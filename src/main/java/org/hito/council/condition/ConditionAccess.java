@@ -13,7 +13,7 @@ import org.hito.council.round.RoundAccess;
 import org.hito.council.rule.WaivedBy;
 import org.hito.initiative.Initiatives;
 import org.hito.platform.CurrentUser;
-import org.hito.platform.NotAllowed;
+import org.hito.platform.problem.NotAllowed;
 import org.springframework.stereotype.Component;
 
 /**

@@ -5,9 +5,9 @@ import java.util.Set;
 import java.util.UUID;
 import org.hito.council.rule.WaivedBy;
 import org.hito.initiative.InitiativeStatus;
-import org.hito.platform.NotAllowed;
 import org.hito.platform.Permission;
-import org.hito.platform.StateConflict;
+import org.hito.platform.problem.NotAllowed;
+import org.hito.platform.problem.StateConflict;
 
 /**
  * The current user's permissions on some conditions of council approvals, loaded once for all of them.

@@ -4,7 +4,7 @@ import java.time.LocalDate;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.UUID;
-import org.hito.platform.CommunityCalendar;
+import org.hito.platform.community.CommunityCalendar;
 import org.hito.workflow.engine.Processes;
 import org.hito.workflow.task.TaskOperations;
 import org.jspecify.annotations.Nullable;

@@ -7,9 +7,9 @@ import org.hito.command.InputCommand;
 import org.hito.command.None;
 import org.hito.command.ReasonAndDateRequest;
 import org.hito.form.FieldError;
-import org.hito.platform.NotAllowed;
 import org.hito.platform.Permission;
-import org.hito.platform.StateConflict;
+import org.hito.platform.problem.NotAllowed;
+import org.hito.platform.problem.StateConflict;
 import org.springframework.core.annotation.Order;
 
 /**

@@ -10,8 +10,8 @@ import org.hito.command.None;
 import org.hito.command.ReasonRequest;
 import org.hito.council.round.ConditionStatus;
 import org.hito.platform.CurrentUser;
-import org.hito.platform.NotAllowed;
 import org.hito.platform.Permission;
+import org.hito.platform.problem.NotAllowed;
 import org.springframework.core.annotation.Order;
 
 /** A council's chair waives a condition attached to an approval, if the council's rule allows that without a vote. */

@@ -3,7 +3,7 @@ package org.hito.council.decision;
 import org.hito.council.body.BodyNameSql;
 import org.hito.council.item.ItemVisibilitySql;
 import org.hito.council.round.Objection;
-import org.hito.platform.Rows;
+import org.hito.platform.sql.Rows;
 
 /** The SQL query and row mapper for decisions in the register. The parameter {@code :person} is the current user. */
 final class DecisionRows {

@@ -19,11 +19,11 @@ import org.hito.council.body.Bodies;
 import org.hito.council.round.RoundAccess;
 import org.hito.initiative.Team;
 import org.hito.initiative.TeamRole;
-import org.hito.platform.CommunityCalendar;
 import org.hito.platform.CurrentUser;
-import org.hito.platform.NotAllowed;
 import org.hito.platform.Permission;
-import org.hito.platform.StateConflict;
+import org.hito.platform.community.CommunityCalendar;
+import org.hito.platform.problem.NotAllowed;
+import org.hito.platform.problem.StateConflict;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
 /**

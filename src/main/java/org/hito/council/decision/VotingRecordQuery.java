@@ -7,8 +7,8 @@ import org.hito.council.round.RoundSecrecy;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
 import org.hito.identity.Role;
-import org.hito.platform.CommunityCalendar;
-import org.hito.platform.NotAllowed;
+import org.hito.platform.community.CommunityCalendar;
+import org.hito.platform.problem.NotAllowed;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 

@@ -19,7 +19,7 @@ import org.hito.council.rule.Choice;
 import org.hito.council.rule.TieBreak;
 import org.hito.form.FieldError;
 import org.hito.form.FormOption;
-import org.hito.platform.CommunityCalendar;
+import org.hito.platform.community.CommunityCalendar;
 import org.hito.workflow.task.form.Answers;
 import org.hito.workflow.task.form.FormPrefill;
 import org.jspecify.annotations.Nullable;

@@ -15,7 +15,7 @@ import org.hito.council.round.roll.ChairCandidates;
 import org.hito.council.rule.Choice;
 import org.hito.council.rule.ChoiceCount;
 import org.hito.council.rule.ChoicePolicy.Result;
-import org.hito.platform.CommunityCalendar;
+import org.hito.platform.community.CommunityCalendar;
 import org.springframework.stereotype.Component;
 
 /**

@@ -19,8 +19,8 @@ import org.hito.identity.People;
 import org.hito.identity.PersonView;
 import org.hito.identity.Role;
 import org.hito.initiative.InitiativeAccess;
-import org.hito.platform.NotFound;
 import org.hito.platform.past.AsOfReader;
+import org.hito.platform.problem.NotFound;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 

@@ -2,9 +2,9 @@ package org.hito.council.minutes;
 
 import org.hito.command.SubjectLoader;
 import org.hito.command.Target;
-import org.hito.platform.NotAllowed;
 import org.hito.platform.Permission;
-import org.hito.platform.StateConflict;
+import org.hito.platform.problem.NotAllowed;
+import org.hito.platform.problem.StateConflict;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 

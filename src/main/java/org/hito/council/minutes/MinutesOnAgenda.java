@@ -2,8 +2,8 @@ package org.hito.council.minutes;
 
 import java.util.Optional;
 import org.hito.platform.Permission;
-import org.hito.platform.StateConflict;
-import org.hito.platform.web.DateFormatter;
+import org.hito.platform.i18n.DateFormatter;
+import org.hito.platform.problem.StateConflict;
 import org.springframework.stereotype.Component;
 
 /**

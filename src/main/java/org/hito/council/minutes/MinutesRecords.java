@@ -21,7 +21,7 @@ import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
 import org.hito.audit.record.Searchable;
 import org.hito.council.CouncilAuditEvents;
-import org.hito.platform.CanonicalJson;
+import org.hito.platform.text.CanonicalJson;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.json.JsonMapper;

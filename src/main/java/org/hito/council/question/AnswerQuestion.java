@@ -17,10 +17,10 @@ import org.hito.council.round.RoundAccess;
 import org.hito.initiative.Initiatives;
 import org.hito.platform.CurrentUser;
 import org.hito.platform.Ids;
-import org.hito.platform.NotAllowed;
-import org.hito.platform.NotFound;
 import org.hito.platform.Permission;
-import org.hito.platform.StateConflict;
+import org.hito.platform.problem.NotAllowed;
+import org.hito.platform.problem.NotFound;
+import org.hito.platform.problem.StateConflict;
 
 /**
  * The command with which an initiative's director answers a council member's question before a vote. The answer cannot

@@ -15,7 +15,7 @@ import org.hito.council.item.Item;
 import org.hito.council.round.RoundContext;
 import org.hito.council.round.RoundPermissions;
 import org.hito.platform.Permission;
-import org.hito.platform.StateConflict;
+import org.hito.platform.problem.StateConflict;
 
 /**
  * The command with which a council member asks an initiative's director a question about a matter under vote. The

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Objects;
 import org.hito.council.rule.Choice;
 import org.hito.council.rule.Vote;
-import org.hito.platform.StateConflict;
+import org.hito.platform.problem.StateConflict;
 import org.jspecify.annotations.Nullable;
 
 /**

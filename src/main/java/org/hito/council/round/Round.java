@@ -29,7 +29,7 @@ import org.hito.council.rule.Tally;
 import org.hito.council.rule.TallyPolicy;
 import org.hito.council.rule.Vote;
 import org.hito.council.rule.VoteCall;
-import org.hito.platform.StateConflict;
+import org.hito.platform.problem.StateConflict;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -17,9 +17,9 @@ import org.hito.initiative.InitiativeAccess.Sight;
 import org.hito.initiative.Initiatives;
 import org.hito.initiative.page.DossierRestrictions;
 import org.hito.platform.CurrentUser;
-import org.hito.platform.NotAllowed;
-import org.hito.platform.NotFound;
 import org.hito.platform.past.AsOfReader;
+import org.hito.platform.problem.NotAllowed;
+import org.hito.platform.problem.NotFound;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 

@@ -1,8 +1,8 @@
 package org.hito.council.round;
 
-import org.hito.platform.NotAllowed;
 import org.hito.platform.Permission;
-import org.hito.platform.StateConflict;
+import org.hito.platform.problem.NotAllowed;
+import org.hito.platform.problem.StateConflict;
 
 /**
  * The data that a command on a council vote works with: the voting round and the current user's permissions for it.

@@ -11,8 +11,8 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.hito.council.item.SupersededDecisions;
 import org.hito.initiative.InitiativeStatus;
-import org.hito.platform.NotAllowed;
 import org.hito.platform.Permission;
+import org.hito.platform.problem.NotAllowed;
 import org.springframework.util.function.SingletonSupplier;
 
 /** The current user's roles and permissions for a set of rounds. Each fact is loaded lazily, once for all rounds. */

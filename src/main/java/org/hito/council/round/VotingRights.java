@@ -3,9 +3,9 @@ package org.hito.council.round;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.UUID;
-import org.hito.platform.NotAllowed;
 import org.hito.platform.Permission;
-import org.hito.platform.StateConflict;
+import org.hito.platform.problem.NotAllowed;
+import org.hito.platform.problem.StateConflict;
 
 /** Who may vote in a round or preside over it, according to its roll. {@link RoundPermissions} adds what depends on other records. */
 public final class VotingRights {

@@ -21,10 +21,10 @@ import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.Initiatives;
 import org.hito.initiative.Team;
 import org.hito.platform.CurrentUser;
-import org.hito.platform.NotAllowed;
-import org.hito.platform.NotFound;
 import org.hito.platform.Permission;
 import org.hito.platform.past.AsOfReader;
+import org.hito.platform.problem.NotAllowed;
+import org.hito.platform.problem.NotFound;
 import org.springframework.stereotype.Component;
 
 /**

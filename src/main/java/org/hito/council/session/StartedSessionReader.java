@@ -1,7 +1,7 @@
 package org.hito.council.session;
 
 import java.util.UUID;
-import org.hito.platform.NotFound;
+import org.hito.platform.problem.NotFound;
 import org.springframework.stereotype.Component;
 
 /** Loads a session that has begun, for its minutes. */

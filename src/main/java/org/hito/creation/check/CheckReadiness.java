@@ -13,7 +13,7 @@ import org.hito.form.SeatPlaceholders;
 import org.hito.organisation.register.FormerNames;
 import org.hito.organisation.register.ParticipantRegister;
 import org.hito.organisation.register.RegisteredParticipant;
-import org.hito.platform.NameNormaliser;
+import org.hito.platform.text.NameNormaliser;
 import org.hito.workflow.engine.Decisions;
 import org.springframework.context.MessageSource;
 import org.springframework.stereotype.Component;

@@ -14,7 +14,7 @@ import org.hito.initiative.Initiative;
 import org.hito.initiative.TeamRole;
 import org.hito.initiative.team.TeamMembership;
 import org.hito.platform.Permission;
-import org.hito.platform.StateConflict;
+import org.hito.platform.problem.StateConflict;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
 

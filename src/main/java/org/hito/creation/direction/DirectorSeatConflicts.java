@@ -12,7 +12,7 @@ import org.hito.council.body.Seat;
 import org.hito.council.round.RoundList;
 import org.hito.initiative.Initiative;
 import org.hito.platform.Permission;
-import org.hito.platform.StateConflict;
+import org.hito.platform.problem.StateConflict;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 

@@ -12,7 +12,7 @@ import org.hito.initiative.Team;
 import org.hito.initiative.TeamRole;
 import org.hito.initiative.team.TeamMembership;
 import org.hito.platform.ListenerOrder;
-import org.hito.platform.PlausibilityWarnings;
+import org.hito.platform.problem.PlausibilityWarnings;
 import org.springframework.context.event.EventListener;
 import org.springframework.core.annotation.Order;
 import org.springframework.stereotype.Component;

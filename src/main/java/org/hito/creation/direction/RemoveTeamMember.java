@@ -16,10 +16,10 @@ import org.hito.identity.PersonView;
 import org.hito.initiative.Team;
 import org.hito.initiative.TeamRole;
 import org.hito.initiative.team.TeamMembership;
-import org.hito.platform.BadInput;
-import org.hito.platform.NotFound;
 import org.hito.platform.Permission;
-import org.hito.platform.StateConflict;
+import org.hito.platform.problem.BadInput;
+import org.hito.platform.problem.NotFound;
+import org.hito.platform.problem.StateConflict;
 import org.springframework.http.HttpStatus;
 
 /** Removes a professional or a secretary from the team, and hands their open work to a colleague. */

@@ -15,9 +15,9 @@ import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.Team;
 import org.hito.initiative.TeamRole;
 import org.hito.initiative.team.TeamGaps;
-import org.hito.platform.NotAllowed;
 import org.hito.platform.Permission;
-import org.hito.platform.StateConflict;
+import org.hito.platform.problem.NotAllowed;
+import org.hito.platform.problem.StateConflict;
 import org.springframework.stereotype.Component;
 
 /** The team of an initiative as the API and the page list it, and the people who can join it. */

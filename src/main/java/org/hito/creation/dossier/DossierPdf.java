@@ -15,10 +15,10 @@ import org.hito.creation.map.MapDrawing;
 import org.hito.creation.map.MapDrawings;
 import org.hito.creation.map.MapState;
 import org.hito.initiative.Initiative;
-import org.hito.platform.Colour;
-import org.hito.platform.PdfPrinter;
-import org.hito.platform.PdfSheet;
-import org.hito.platform.web.DateFormatter;
+import org.hito.platform.community.Colour;
+import org.hito.platform.i18n.DateFormatter;
+import org.hito.platform.print.pdf.PdfPrinter;
+import org.hito.platform.print.pdf.PdfSheet;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 

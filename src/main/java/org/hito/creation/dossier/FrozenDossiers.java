@@ -11,7 +11,7 @@ import org.hito.document.DocumentView;
 import org.hito.document.FrozenFileReferences;
 import org.hito.initiative.Phase;
 import org.hito.platform.RequestCache;
-import org.hito.platform.Rows;
+import org.hito.platform.sql.Rows;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 

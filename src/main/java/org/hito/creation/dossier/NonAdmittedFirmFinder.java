@@ -7,7 +7,7 @@ import java.util.UUID;
 import org.hito.organisation.register.ParticipantRegister;
 import org.hito.organisation.register.RegisteredParticipant;
 import org.hito.organisation.register.Standing;
-import org.hito.platform.SearchPatterns;
+import org.hito.platform.text.SearchPatterns;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.JsonNode;
 

@@ -4,7 +4,7 @@ import org.hito.creation.revision.ReviseInstead;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.Phase;
 import org.hito.platform.Permission;
-import org.hito.platform.StateConflict;
+import org.hito.platform.problem.StateConflict;
 
 /** Allows corrections to a phase's answers until its milestone is submitted to the council, and again after it is returned. */
 final class PhaseCorrectionRule {

@@ -32,7 +32,7 @@ import org.hito.identity.PersonView;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.Phase;
 import org.hito.organisation.register.FormerNames;
-import org.hito.platform.NameNormaliser;
+import org.hito.platform.text.NameNormaliser;
 import org.hito.workflow.task.answer.AnswerDifferences;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;

@@ -7,7 +7,7 @@ import org.hito.document.DocumentView;
 import org.hito.document.SubmittedFiles;
 import org.hito.initiative.InitiativeAccess.Sight;
 import org.hito.initiative.document.DocumentReadRule;
-import org.hito.platform.NotFound;
+import org.hito.platform.problem.NotFound;
 import org.springframework.stereotype.Component;
 
 /**

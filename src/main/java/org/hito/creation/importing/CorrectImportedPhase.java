@@ -18,7 +18,7 @@ import org.hito.initiative.Phase;
 import org.hito.initiative.event.InitiativeFormalised;
 import org.hito.initiative.event.InitiativeImportCorrected;
 import org.hito.platform.Permission;
-import org.hito.platform.StateConflict;
+import org.hito.platform.problem.StateConflict;
 import org.hito.workflow.engine.Processes;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;

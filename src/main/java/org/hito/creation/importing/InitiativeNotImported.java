@@ -1,6 +1,6 @@
 package org.hito.creation.importing;
 
-import org.hito.platform.NotFound;
+import org.hito.platform.problem.NotFound;
 
 /** Thrown when an initiative has no import record because it began in Hito. */
 public class InitiativeNotImported extends NotFound {

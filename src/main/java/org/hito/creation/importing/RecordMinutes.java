@@ -14,7 +14,7 @@ import org.hito.form.FormOption;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.TeamRole;
 import org.hito.platform.Permission;
-import org.hito.platform.StateConflict;
+import org.hito.platform.problem.StateConflict;
 import org.hito.workflow.task.command.CommandForm;
 import org.hito.workflow.task.command.FormCommand;
 import org.hito.workflow.task.command.FormInput;

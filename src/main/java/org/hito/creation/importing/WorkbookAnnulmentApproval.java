@@ -9,7 +9,7 @@ import org.hito.annulment.batch.ImportBatch;
 import org.hito.council.session.recall.WithdrawUndecidedMatters;
 import org.hito.initiative.Initiatives;
 import org.hito.platform.CurrentUser;
-import org.hito.platform.StateConflict;
+import org.hito.platform.problem.StateConflict;
 import org.springframework.stereotype.Component;
 
 /**

@@ -12,8 +12,8 @@ import org.hito.creation.map.MapContent.Component;
 import org.hito.creation.map.MapContent.Connection;
 import org.hito.creation.map.MapContent.Level;
 import org.hito.creation.map.MapContent.Omission;
-import org.hito.platform.NameNormaliser;
 import org.hito.platform.print.Lettering;
+import org.hito.platform.text.NameNormaliser;
 import tools.jackson.databind.JsonNode;
 
 /** Reads the answers of the map's form, which may be an unfinished draft, and notes what cannot be drawn. */

@@ -18,7 +18,7 @@ import org.hito.initiative.Initiatives;
 import org.hito.initiative.Phase;
 import org.hito.initiative.TeamAccess;
 import org.hito.platform.Permission;
-import org.hito.platform.StateConflict;
+import org.hito.platform.problem.StateConflict;
 import org.hito.workflow.engine.Processes;
 import org.springframework.http.HttpStatus;
 

@@ -17,7 +17,7 @@ import org.hito.creation.dossier.FrozenDossiers;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.Initiatives;
 import org.hito.initiative.Phase;
-import org.hito.platform.WorkingDays;
+import org.hito.platform.community.WorkingDays;
 import org.hito.workflow.task.answer.DoneStep;
 import org.hito.workflow.task.answer.StepAnswers;
 import org.springframework.context.MessageSource;

@@ -11,7 +11,7 @@ import org.hito.initiative.Initiatives;
 import org.hito.initiative.Milestone;
 import org.hito.initiative.Phase;
 import org.hito.initiative.event.InitiativeOperating;
-import org.hito.platform.CommunityCalendar;
+import org.hito.platform.community.CommunityCalendar;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;

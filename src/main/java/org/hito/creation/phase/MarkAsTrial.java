@@ -15,7 +15,7 @@ import org.hito.initiative.Initiative;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.TeamRole;
 import org.hito.platform.Permission;
-import org.hito.platform.StateConflict;
+import org.hito.platform.problem.StateConflict;
 import org.hito.workflow.task.pending.InAppNotifications;
 
 /** The director marks an initiative as a trial. It is closed and leaves the reports, and its council is notified. */

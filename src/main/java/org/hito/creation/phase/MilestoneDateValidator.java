@@ -7,7 +7,7 @@ import java.util.Map;
 import org.hito.form.FieldError;
 import org.hito.initiative.Phase;
 import org.hito.initiative.schedule.MilestonePlan;
-import org.hito.platform.CommunityCalendar;
+import org.hito.platform.community.CommunityCalendar;
 import org.springframework.stereotype.Component;
 
 /**

@@ -5,7 +5,7 @@ import java.time.LocalDate;
 import java.util.UUID;
 import org.hito.initiative.Initiatives;
 import org.hito.initiative.Phase;
-import org.hito.platform.CommunityCalendar;
+import org.hito.platform.community.CommunityCalendar;
 import org.hito.workflow.engine.Processes;
 import org.hito.workflow.task.TaskOperations;
 import org.springframework.stereotype.Component;

@@ -32,7 +32,7 @@ import org.hito.initiative.schedule.MilestonePlan.Move;
 import org.hito.initiative.schedule.PlanChanges;
 import org.hito.platform.CurrentUser;
 import org.hito.platform.Permission;
-import org.hito.platform.WorkingDays;
+import org.hito.platform.community.WorkingDays;
 import org.hito.workflow.task.pending.InAppNotifications;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;

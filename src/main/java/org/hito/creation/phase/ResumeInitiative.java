@@ -21,7 +21,7 @@ import org.hito.initiative.TeamRole;
 import org.hito.initiative.event.InitiativeHoldExpired;
 import org.hito.initiative.event.InitiativeResumed;
 import org.hito.platform.Permission;
-import org.hito.platform.StateConflict;
+import org.hito.platform.problem.StateConflict;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.event.EventListener;
 import org.springframework.transaction.annotation.Propagation;

@@ -20,7 +20,7 @@ import org.hito.initiative.Phase;
 import org.hito.initiative.TeamRole;
 import org.hito.initiative.event.InitiativeWithdrawn;
 import org.hito.platform.Permission;
-import org.hito.platform.StateConflict;
+import org.hito.platform.problem.StateConflict;
 
 /** The director withdraws an initiative. It is closed together with all its open work. */
 @CommandRoute(

@@ -5,7 +5,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.Phase;
-import org.hito.platform.Excerpts;
+import org.hito.platform.text.Excerpts;
 import org.hito.workflow.engine.Models;
 import org.hito.workflow.task.TaskOperations;
 import org.hito.workflow.task.TaskRow;

@@ -13,7 +13,7 @@ import org.hito.creation.progress.PhaseView.Link;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.Phase;
-import org.hito.platform.CommunityCalendar;
+import org.hito.platform.community.CommunityCalendar;
 import org.hito.workflow.task.routing.ReleaseClaimedTask;
 import org.hito.workflow.task.routing.ReleaseClaimedTask.Offer;
 import org.springframework.context.MessageSource;

@@ -5,9 +5,9 @@ import java.util.UUID;
 import org.hito.creation.revision.StrategyRevision;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.Phase;
-import org.hito.platform.NotAllowed;
 import org.hito.platform.Permission;
-import org.hito.platform.StateConflict;
+import org.hito.platform.problem.NotAllowed;
+import org.hito.platform.problem.StateConflict;
 import org.hito.workflow.task.TaskRow;
 import org.jspecify.annotations.Nullable;
 

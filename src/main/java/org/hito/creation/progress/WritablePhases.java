@@ -6,7 +6,7 @@ import java.util.Optional;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.Phase;
 import org.hito.platform.Permission;
-import org.hito.platform.StateConflict;
+import org.hito.platform.problem.StateConflict;
 
 /** The rule that says on which phase a team can work. */
 final class WritablePhases {

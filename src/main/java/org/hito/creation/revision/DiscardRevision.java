@@ -11,7 +11,7 @@ import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.Initiatives;
 import org.hito.initiative.TeamRole;
 import org.hito.platform.Permission;
-import org.hito.platform.StateConflict;
+import org.hito.platform.problem.StateConflict;
 import org.springframework.core.annotation.Order;
 
 /** Ends a revision that is not before the council, and deletes its drafts. */

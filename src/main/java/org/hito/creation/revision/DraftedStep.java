@@ -3,8 +3,8 @@ package org.hito.creation.revision;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.apache.commons.codec.digest.DigestUtils;
-import org.hito.platform.CanonicalJson;
-import org.hito.platform.InvalidData;
+import org.hito.platform.problem.InvalidData;
+import org.hito.platform.text.CanonicalJson;
 import org.hito.workflow.step.StepDraft;
 
 /**

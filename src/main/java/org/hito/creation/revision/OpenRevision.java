@@ -14,7 +14,7 @@ import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.Initiatives;
 import org.hito.initiative.TeamRole;
 import org.hito.platform.Permission;
-import org.hito.platform.StateConflict;
+import org.hito.platform.problem.StateConflict;
 import org.springframework.http.HttpStatus;
 
 /** Opens a revision of an approved strategy. Nothing changes until the council approves it. */

@@ -2,7 +2,7 @@ package org.hito.creation.revision;
 
 import java.util.Map;
 import java.util.UUID;
-import org.hito.platform.StateConflict;
+import org.hito.platform.problem.StateConflict;
 
 /** Thrown if somebody wants to correct an approved strategy. It leads to the page of its revisions. */
 public class ReviseInstead extends StateConflict {

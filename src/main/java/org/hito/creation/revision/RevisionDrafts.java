@@ -9,7 +9,7 @@ import org.hito.form.FieldError;
 import org.hito.form.FormField;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.Phase;
-import org.hito.platform.InvalidData;
+import org.hito.platform.problem.InvalidData;
 import org.hito.workflow.draft.Draft;
 import org.hito.workflow.draft.SourceWarnings;
 import org.hito.workflow.prefill.AnswersInForce;

@@ -2,7 +2,7 @@ package org.hito.creation.revision;
 
 import java.util.List;
 import java.util.stream.Collectors;
-import org.hito.platform.InvalidData;
+import org.hito.platform.problem.InvalidData;
 
 /** Thrown if a revision is submitted with steps that are not valid (HTTP 422). */
 class RevisionIncomplete extends InvalidData {

@@ -13,7 +13,7 @@ import org.hito.council.item.FrozenDocuments;
 import org.hito.council.item.Item;
 import org.hito.platform.Ids;
 import org.hito.platform.RequestCache;
-import org.hito.platform.Rows;
+import org.hito.platform.sql.Rows;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 import tools.jackson.core.JacksonException;

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.UUID;
 import org.hito.initiative.Initiative;
 import org.hito.platform.Permission;
-import org.hito.platform.StateConflict;
+import org.hito.platform.problem.StateConflict;
 import org.jspecify.annotations.Nullable;
 
 /**

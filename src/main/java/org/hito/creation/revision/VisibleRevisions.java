@@ -12,8 +12,8 @@ import org.hito.council.round.RoundAccess;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.platform.Ids;
-import org.hito.platform.NotAllowed;
-import org.hito.platform.NotFound;
+import org.hito.platform.problem.NotAllowed;
+import org.hito.platform.problem.NotFound;
 import org.springframework.stereotype.Component;
 
 /**

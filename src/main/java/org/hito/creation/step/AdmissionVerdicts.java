@@ -12,7 +12,7 @@ import org.hito.organisation.enrolment.Eligibility;
 import org.hito.organisation.listing.ListedParticipants;
 import org.hito.organisation.register.ActorKind;
 import org.hito.organisation.register.OrganisationFacts;
-import org.hito.platform.NameNormaliser;
+import org.hito.platform.text.NameNormaliser;
 import org.hito.workflow.list.ParticipantVerdicts;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;

@@ -10,7 +10,7 @@ import org.hito.finance.contribution.Contributions;
 import org.hito.finance.contribution.PhaseContributions;
 import org.hito.organisation.register.ParticipantRegister;
 import org.hito.platform.Permission;
-import org.hito.platform.StateConflict;
+import org.hito.platform.problem.StateConflict;
 import org.springframework.stereotype.Component;
 
 /**

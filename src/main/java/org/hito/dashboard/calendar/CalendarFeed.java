@@ -21,8 +21,8 @@ import net.fortuna.ical4j.model.property.Url;
 import net.fortuna.ical4j.model.property.XProperty;
 import net.fortuna.ical4j.model.property.immutable.ImmutableTransp;
 import net.fortuna.ical4j.model.property.immutable.ImmutableVersion;
-import org.hito.platform.CommunityCalendar;
-import org.hito.platform.CommunityProfile;
+import org.hito.platform.community.CommunityCalendar;
+import org.hito.platform.community.CommunityProfile;
 import org.springframework.stereotype.Component;
 
 /** Writes the current user's calendar as an iCalendar file (RFC 5545), to which calendar apps can subscribe. */

@@ -7,8 +7,8 @@ import java.util.stream.Stream;
 import org.hito.council.session.SessionList;
 import org.hito.dashboard.calendar.CalendarItem.Kind;
 import org.hito.initiative.Team;
-import org.hito.platform.CommunityCalendar;
-import org.hito.platform.Rows;
+import org.hito.platform.community.CommunityCalendar;
+import org.hito.platform.sql.Rows;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 

@@ -25,7 +25,7 @@ import org.hito.dashboard.departure.DepartureImpact.SeatAfter;
 import org.hito.finance.contribution.Contribution;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.lookup.InitiativeYears.OwnedAction;
-import org.hito.platform.CommunityCalendar;
+import org.hito.platform.community.CommunityCalendar;
 import org.hito.project.register.Project;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;

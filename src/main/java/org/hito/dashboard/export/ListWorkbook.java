@@ -8,11 +8,11 @@ import java.time.temporal.Temporal;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
-import org.hito.platform.AsOfTime;
-import org.hito.platform.BadInput;
-import org.hito.platform.web.ListExport;
-import org.hito.platform.web.Workbooks;
-import org.hito.platform.web.XlsxSheet;
+import org.hito.platform.download.ListExport;
+import org.hito.platform.download.Workbooks;
+import org.hito.platform.download.XlsxSheet;
+import org.hito.platform.past.AsOfTime;
+import org.hito.platform.problem.BadInput;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;
 

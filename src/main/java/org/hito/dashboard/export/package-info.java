@@ -3,6 +3,6 @@
 @NullMarked
 package org.hito.dashboard.export;
 
-import org.hito.platform.web.ApiSubject;
-import org.hito.platform.web.ApiTag;
+import org.hito.platform.openapi.ApiSubject;
+import org.hito.platform.openapi.ApiTag;
 import org.jspecify.annotations.NullMarked;

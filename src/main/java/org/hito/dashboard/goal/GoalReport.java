@@ -14,9 +14,9 @@ import org.hito.initiative.list.InitiativeList;
 import org.hito.operation.goal.Goal;
 import org.hito.operation.goal.GoalLinks;
 import org.hito.operation.goal.Goals;
-import org.hito.platform.PageLimit;
-import org.hito.platform.PageOf;
 import org.hito.platform.RequestCache;
+import org.hito.platform.sql.PageLimit;
+import org.hito.platform.sql.PageOf;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 

@@ -6,7 +6,7 @@ import java.util.UUID;
 import org.hito.identity.community.SetupChecklist.SetupStepStatus;
 import org.hito.initiative.InitiativeStatus;
 import org.hito.initiative.list.InitiativeList.Row;
-import org.hito.platform.Rows;
+import org.hito.platform.sql.Rows;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 

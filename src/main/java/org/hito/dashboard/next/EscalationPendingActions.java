@@ -10,7 +10,7 @@ import org.hito.council.session.agenda.NoticePeriod;
 import org.hito.dashboard.next.Escalations.Escalation;
 import org.hito.dashboard.next.Escalations.EscalationLevel;
 import org.hito.dashboard.next.OpenItemFinder.OpenItem;
-import org.hito.platform.CommunityCalendar;
+import org.hito.platform.community.CommunityCalendar;
 import org.hito.workflow.task.pending.PendingAction;
 import org.hito.workflow.task.pending.PendingActions;
 import org.springframework.stereotype.Component;

@@ -17,7 +17,7 @@ import org.hito.operation.year.budget.YearBudget;
 import org.hito.operation.year.query.YearBudgets;
 import org.hito.organisation.enrolment.Participation;
 import org.hito.organisation.register.RegisteredParticipant;
-import org.hito.platform.CommunityCalendar;
+import org.hito.platform.community.CommunityCalendar;
 import org.hito.project.register.ProjectList;
 import org.hito.project.register.ProjectSummary;
 import org.springframework.stereotype.Component;

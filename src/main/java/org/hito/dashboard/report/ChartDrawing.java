@@ -6,7 +6,7 @@ import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
 import java.util.stream.IntStream;
-import org.hito.platform.Colour;
+import org.hito.platform.community.Colour;
 import org.hito.platform.print.Drawing;
 import org.hito.platform.print.Drawing.Shape;
 import org.hito.platform.print.DrawingPng;

@@ -14,7 +14,7 @@ import org.hito.council.item.ItemTitles;
 import org.hito.council.round.matter.UndecidedItems;
 import org.hito.dashboard.timeline.Timeline;
 import org.hito.initiative.list.InitiativeList;
-import org.hito.platform.CommunityCalendar;
+import org.hito.platform.community.CommunityCalendar;
 import org.hito.project.register.ProjectList;
 import org.hito.workflow.task.TaskOperations;
 import org.hito.workflow.task.TaskRow;

@@ -5,8 +5,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
-import org.hito.platform.CommunityCalendar;
 import org.hito.platform.RequestCache;
+import org.hito.platform.community.CommunityCalendar;
 import org.hito.platform.past.AsOfReader;
 import org.springframework.stereotype.Component;
 

@@ -13,11 +13,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hito.dashboard.goal.GoalProgress;
 import org.hito.identity.community.Logos;
-import org.hito.platform.CommunityCalendar;
-import org.hito.platform.CommunityProfile;
-import org.hito.platform.PdfPrinter;
-import org.hito.platform.PdfSheet;
-import org.hito.platform.Rendering;
+import org.hito.platform.community.CommunityCalendar;
+import org.hito.platform.community.CommunityProfile;
+import org.hito.platform.print.Rendering;
+import org.hito.platform.print.pdf.PdfPrinter;
+import org.hito.platform.print.pdf.PdfSheet;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 

@@ -5,7 +5,7 @@ import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.hito.dashboard.Achievements;
-import org.hito.platform.BadInput;
+import org.hito.platform.problem.BadInput;
 import org.jspecify.annotations.Nullable;
 
 /**

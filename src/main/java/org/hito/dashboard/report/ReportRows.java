@@ -23,7 +23,7 @@ import org.hito.operation.plan.YearAction;
 import org.hito.operation.year.RunningYear;
 import org.hito.organisation.register.FirmSize;
 import org.hito.organisation.register.RegisteredParticipant;
-import org.hito.platform.CommunityCalendar;
+import org.hito.platform.community.CommunityCalendar;
 import org.hito.project.register.ProjectSummary;
 import org.hito.results.indicator.Baseline;
 import org.hito.results.indicator.Target;

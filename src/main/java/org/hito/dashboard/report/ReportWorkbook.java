@@ -11,9 +11,9 @@ import org.dhatim.fastexcel.Worksheet;
 import org.hito.dashboard.goal.GoalProgress;
 import org.hito.dashboard.status.Health;
 import org.hito.initiative.Phase;
-import org.hito.platform.WordSymbols;
-import org.hito.platform.web.Workbooks;
-import org.hito.platform.web.XlsxText;
+import org.hito.platform.download.Workbooks;
+import org.hito.platform.download.XlsxText;
+import org.hito.platform.print.WordSymbols;
 import org.hito.results.reading.RatedIndicator;
 import org.springframework.stereotype.Component;
 

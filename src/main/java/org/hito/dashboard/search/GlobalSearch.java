@@ -13,9 +13,9 @@ import org.hito.council.item.ItemTitles;
 import org.hito.council.round.Round;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.list.InitiativeList;
-import org.hito.platform.CommunityCalendar;
-import org.hito.platform.NameNormaliser;
-import org.hito.platform.SearchPatterns;
+import org.hito.platform.community.CommunityCalendar;
+import org.hito.platform.text.NameNormaliser;
+import org.hito.platform.text.SearchPatterns;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 

@@ -17,9 +17,9 @@ import org.hito.initiative.Initiative;
 import org.hito.initiative.Initiatives;
 import org.hito.initiative.list.InitiativeList;
 import org.hito.organisation.register.ParticipantSearch;
-import org.hito.platform.Cursor;
-import org.hito.platform.NameNormaliser;
-import org.hito.platform.SearchPatterns;
+import org.hito.platform.sql.Cursor;
+import org.hito.platform.text.NameNormaliser;
+import org.hito.platform.text.SearchPatterns;
 import org.springframework.stereotype.Component;
 
 /** Searches the initiatives, participants and decisions that the current user may see, by name or reference. */

@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.hito.platform.SearchPatterns;
-import org.hito.platform.TaxId;
+import org.hito.platform.colombia.TaxId;
+import org.hito.platform.text.SearchPatterns;
 
 /** The words of a search, in lower case and without accents. */
 record SearchTerms(List<SearchWord> words) {

@@ -10,7 +10,7 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.hito.platform.SearchPatterns;
+import org.hito.platform.text.SearchPatterns;
 
 /** Corrects a one-letter typo in a search term, using the words of given texts as its dictionary. */
 record SearchTypoCorrector(SearchTerms terms) {

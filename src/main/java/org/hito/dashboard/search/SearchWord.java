@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.hito.platform.SearchPatterns;
+import org.hito.platform.text.SearchPatterns;
 
 /** One search word, in lower case and without accents. Its regular expressions are valid in both Java and PostgreSQL. */
 record SearchWord(String text) {

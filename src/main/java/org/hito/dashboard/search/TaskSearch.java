@@ -3,7 +3,7 @@ package org.hito.dashboard.search;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.hito.council.item.ItemTitles;
-import org.hito.platform.CommunityCalendar;
+import org.hito.platform.community.CommunityCalendar;
 import org.hito.workflow.task.MyTasks;
 import org.springframework.stereotype.Component;
 

@@ -2,7 +2,7 @@ package org.hito.dashboard.status;
 
 import java.util.Map;
 import org.hito.platform.RequestCache;
-import org.hito.platform.StoredEnum;
+import org.hito.platform.sql.StoredEnum;
 import org.hito.workflow.engine.Decisions;
 import org.springframework.util.function.SingletonSupplier;
 

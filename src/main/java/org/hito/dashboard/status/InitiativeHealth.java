@@ -24,7 +24,7 @@ import org.hito.initiative.Initiative;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.InitiativeAccess.Sight;
 import org.hito.initiative.Initiatives;
-import org.hito.platform.web.DateFormatter;
+import org.hito.platform.i18n.DateFormatter;
 import org.hito.workflow.engine.Decisions;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;

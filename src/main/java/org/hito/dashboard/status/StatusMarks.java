@@ -17,7 +17,7 @@ import org.hito.initiative.InitiativeAccess.Sight;
 import org.hito.initiative.Initiatives;
 import org.hito.initiative.schedule.DateMove;
 import org.hito.operation.plan.YearAction;
-import org.hito.platform.CommunityCalendar;
+import org.hito.platform.community.CommunityCalendar;
 import org.hito.project.register.ProjectBoard;
 import org.hito.project.register.ProjectSummary;
 import org.hito.project.register.RunningProject;

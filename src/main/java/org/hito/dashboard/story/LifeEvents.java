@@ -11,7 +11,7 @@ import org.hito.creation.CreationAuditEvents;
 import org.hito.history.InitiativeHistory.DescribedEntry;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.InitiativeAuditEvents;
-import org.hito.platform.CommunityCalendar;
+import org.hito.platform.community.CommunityCalendar;
 import org.springframework.stereotype.Component;
 
 /** The lines about the initiative itself: its beginning, directors, holds and end. */

@@ -14,7 +14,7 @@ import org.hito.finance.totals.PeriodCash;
 import org.hito.history.InitiativeHistory.DescribedEntry;
 import org.hito.initiative.lookup.InitiativeYears;
 import org.hito.operation.OperationAuditEvents;
-import org.hito.platform.CommunityCalendar;
+import org.hito.platform.community.CommunityCalendar;
 import org.springframework.stereotype.Component;
 import org.springframework.util.StringUtils;
 

@@ -29,7 +29,7 @@ import org.hito.initiative.Initiatives;
 import org.hito.initiative.Team;
 import org.hito.initiative.list.InitiativeList;
 import org.hito.platform.CurrentUser;
-import org.hito.platform.PageOf;
+import org.hito.platform.sql.PageOf;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;

@@ -15,7 +15,7 @@ import org.hito.initiative.Initiative;
 import org.hito.initiative.list.InitiativeList;
 import org.hito.initiative.list.InitiativeList.Row;
 import org.hito.initiative.schedule.ExpectedMilestoneDate;
-import org.hito.platform.PageLimit;
+import org.hito.platform.sql.PageLimit;
 import org.hito.workflow.task.TaskOperations;
 import org.springframework.stereotype.Component;
 

@@ -9,8 +9,8 @@ import org.hito.initiative.Milestone;
 import org.hito.initiative.MilestoneStatus;
 import org.hito.initiative.Phase;
 import org.hito.initiative.list.InitiativeList;
-import org.hito.platform.CommunityCalendar;
-import org.hito.platform.WorkingDays;
+import org.hito.platform.community.CommunityCalendar;
+import org.hito.platform.community.WorkingDays;
 import org.jspecify.annotations.Nullable;
 
 /**

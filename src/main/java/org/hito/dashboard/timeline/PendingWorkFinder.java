@@ -23,7 +23,7 @@ import org.hito.dashboard.next.OpenStepLabels;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
 import org.hito.identity.Role;
-import org.hito.platform.CommunityCalendar;
+import org.hito.platform.community.CommunityCalendar;
 import org.hito.workflow.task.TaskCaptions;
 import org.hito.workflow.task.TaskCaptions.TaskCaption;
 import org.hito.workflow.task.TaskNames;

@@ -29,7 +29,7 @@ import org.hito.initiative.Initiatives;
 import org.hito.initiative.Team;
 import org.hito.initiative.list.InitiativeList;
 import org.hito.initiative.list.InitiativeList.Row;
-import org.hito.platform.PageOf;
+import org.hito.platform.sql.PageOf;
 import org.hito.workflow.task.TaskOperations;
 import org.hito.workflow.task.TaskRow;
 import org.jspecify.annotations.Nullable;

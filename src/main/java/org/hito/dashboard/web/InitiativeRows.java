@@ -13,7 +13,7 @@ import org.hito.dashboard.status.InitiativeHealth;
 import org.hito.dashboard.status.Level;
 import org.hito.initiative.list.InitiativeList;
 import org.hito.initiative.page.InitiativeFrames;
-import org.hito.platform.PhaseProgressLine;
+import org.hito.initiative.page.PhaseProgressLine;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 

@@ -14,7 +14,7 @@ import org.hito.initiative.schedule.DateMoves;
 import org.hito.operation.plan.YearAction;
 import org.hito.operation.year.RunningYear;
 import org.hito.operation.year.YearStatus;
-import org.hito.platform.web.DateFormatter;
+import org.hito.platform.i18n.DateFormatter;
 import org.springframework.stereotype.Component;
 import org.springframework.ui.Model;
 

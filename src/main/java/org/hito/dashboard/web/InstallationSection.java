@@ -5,7 +5,7 @@ import org.hito.audit.AuditLogAlarm;
 import org.hito.audit.Checkpoints;
 import org.hito.audit.Restorations;
 import org.hito.history.web.SigningInstances;
-import org.hito.platform.BackupMonitor;
+import org.hito.platform.backup.BackupMonitor;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 

@@ -9,8 +9,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
-import org.hito.platform.StateConflict;
-import org.hito.platform.TooLarge;
+import org.hito.platform.problem.StateConflict;
+import org.hito.platform.problem.TooLarge;
 import org.jspecify.annotations.Nullable;
 import org.springframework.util.FileSystemUtils;
 

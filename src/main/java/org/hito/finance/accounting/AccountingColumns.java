@@ -6,7 +6,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.hito.platform.NameNormaliser;
+import org.hito.platform.text.NameNormaliser;
 import org.hito.spreadsheet.mapping.Answers;
 import org.hito.spreadsheet.mapping.ColumnChoice;
 import org.hito.spreadsheet.mapping.ImportTarget;

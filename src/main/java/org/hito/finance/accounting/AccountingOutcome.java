@@ -14,7 +14,7 @@ import org.hito.finance.accounting.AccountingReport.LeftOutRow;
 import org.hito.finance.accounting.AccountingReport.ReportedRow;
 import org.hito.finance.accounting.AccountingReport.RowOutcome;
 import org.hito.finance.ledger.Spendings;
-import org.hito.platform.ApiWarning;
+import org.hito.platform.problem.ApiWarning;
 import org.hito.spreadsheet.mapping.ImportWarning;
 import org.hito.spreadsheet.mapping.Message;
 import org.hito.spreadsheet.mapping.Question;

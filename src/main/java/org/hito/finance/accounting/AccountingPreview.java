@@ -12,7 +12,7 @@ import org.hito.finance.accounting.AccountingReport.ReportedRow;
 import org.hito.finance.accounting.AccountingReport.RowOutcome;
 import org.hito.finance.ledger.Movement;
 import org.hito.finance.ledger.Spendings;
-import org.hito.platform.ApiWarning;
+import org.hito.platform.problem.ApiWarning;
 import org.hito.spreadsheet.mapping.Answers;
 import org.hito.spreadsheet.mapping.ImportWarning;
 import org.hito.spreadsheet.mapping.Question;

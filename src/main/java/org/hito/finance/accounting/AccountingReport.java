@@ -6,7 +6,7 @@ import java.math.BigDecimal;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import org.hito.platform.ApiWarning;
+import org.hito.platform.problem.ApiWarning;
 import org.hito.spreadsheet.mapping.ImportWarning;
 import org.jspecify.annotations.Nullable;
 

@@ -3,7 +3,7 @@ package org.hito.finance.accounting;
 import java.math.BigDecimal;
 import java.util.Collection;
 import org.hito.organisation.register.NormalisedNumbers;
-import org.hito.platform.web.Amounts;
+import org.hito.platform.i18n.Amounts;
 import org.hito.spreadsheet.mapping.Message;
 
 /** A sum of receipts and a sum of expenses. */

@@ -16,8 +16,8 @@ import java.util.stream.Stream;
 import org.hito.finance.ledger.EntryOrigins;
 import org.hito.finance.ledger.Movement;
 import org.hito.finance.ledger.Spendings;
-import org.hito.platform.NameNormaliser;
-import org.hito.platform.TaxId;
+import org.hito.platform.colombia.TaxId;
+import org.hito.platform.text.NameNormaliser;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -14,7 +14,7 @@ import org.hito.finance.accounting.AccountingReport.ReportedRow;
 import org.hito.finance.accounting.AccountingReport.RowOutcome;
 import org.hito.finance.ledger.EntryOrigins;
 import org.hito.finance.ledger.LedgerEntry;
-import org.hito.platform.ConfirmationRequired;
+import org.hito.platform.problem.ConfirmationRequired;
 import org.hito.spreadsheet.mapping.MappedSheet;
 import org.hito.spreadsheet.mapping.Message;
 import org.hito.spreadsheet.mapping.Question;

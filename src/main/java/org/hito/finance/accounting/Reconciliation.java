@@ -25,7 +25,7 @@ import java.util.stream.Stream;
 import org.hito.finance.ledger.EntryOrigins.Origin;
 import org.hito.finance.ledger.LedgerEntry;
 import org.hito.finance.ledger.Movement;
-import org.hito.platform.NameNormaliser;
+import org.hito.platform.text.NameNormaliser;
 
 /**
  * Matches the rows of an imported accounting spreadsheet with the receipts and expenses already in the ledger. Each row

@@ -16,7 +16,7 @@ import org.hito.finance.ledger.EntryOrigins;
 import org.hito.finance.ledger.LedgerEntries;
 import org.hito.finance.ledger.LedgerEntry;
 import org.hito.finance.ledger.LedgerFilter;
-import org.hito.platform.PageOf;
+import org.hito.platform.sql.PageOf;
 import org.springframework.stereotype.Component;
 
 /**

@@ -4,7 +4,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.Objects;
 import org.hito.finance.ledger.LedgerEntry;
 import org.hito.finance.ledger.Movement;
-import org.hito.platform.NameNormaliser;
+import org.hito.platform.text.NameNormaliser;
 
 /** Recognises the row as which the accounts show a refund, or one half of a transfer. The caller has compared the amounts. */
 final class RefundRows {

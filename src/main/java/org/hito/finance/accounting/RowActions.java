@@ -13,7 +13,7 @@ import org.hito.finance.ledger.ExpenseActions;
 import org.hito.finance.ledger.LedgerEntries;
 import org.hito.finance.ledger.LedgerEntry;
 import org.hito.finance.period.ClosedYearGuard;
-import org.hito.platform.NameNormaliser;
+import org.hito.platform.text.NameNormaliser;
 import org.hito.spreadsheet.mapping.Remark;
 import org.springframework.stereotype.Component;
 

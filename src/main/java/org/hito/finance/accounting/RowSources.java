@@ -14,7 +14,7 @@ import org.hito.finance.accounting.FundingSourceMatcher.Named;
 import org.hito.finance.accounting.FundingSourceMatcher.Pledge;
 import org.hito.finance.accounting.FundingSourceMatcher.Source;
 import org.hito.finance.ledger.Movement;
-import org.hito.platform.NameNormaliser;
+import org.hito.platform.text.NameNormaliser;
 import org.hito.spreadsheet.mapping.MappedSheet;
 import org.hito.spreadsheet.mapping.Message;
 import org.hito.spreadsheet.mapping.NotationQuestions;

@@ -3,7 +3,7 @@ package org.hito.finance.accounting;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import org.hito.platform.NameNormaliser;
+import org.hito.platform.text.NameNormaliser;
 import org.hito.spreadsheet.table.Sheet;
 
 /** The usual words for totals and balances. Other words are caught by the arithmetic of {@link RowDoubts} and {@link FileChecks}. */

@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.hito.platform.NameNormaliser;
+import org.hito.platform.text.NameNormaliser;
 import org.hito.spreadsheet.table.Sheet;
 import org.hito.spreadsheet.value.NumberColumn;
 import org.jspecify.annotations.Nullable;

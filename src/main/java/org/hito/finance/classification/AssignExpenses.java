@@ -18,9 +18,9 @@ import org.hito.finance.period.ClosedYearGuard;
 import org.hito.form.FieldError;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.TeamAccess;
-import org.hito.platform.BadInput;
 import org.hito.platform.Ids;
 import org.hito.platform.Permission;
+import org.hito.platform.problem.BadInput;
 import org.jspecify.annotations.Nullable;
 
 /** Names the plan action of several expenses, all or none. It needs a reason only in a year whose books are closed. */

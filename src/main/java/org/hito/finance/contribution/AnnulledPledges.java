@@ -11,8 +11,8 @@ import org.hito.audit.Comparison;
 import org.hito.finance.FinanceAuditEvents;
 import org.hito.initiative.TeamAccess;
 import org.hito.organisation.correction.AnnulledOrganisationReferences;
-import org.hito.platform.Rows;
 import org.hito.platform.lock.InitiativeLocks;
+import org.hito.platform.sql.Rows;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 

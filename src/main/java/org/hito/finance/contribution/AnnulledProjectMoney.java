@@ -5,7 +5,7 @@ import java.util.UUID;
 import org.hito.annulment.Annulments;
 import org.hito.annulment.DependentRecords;
 import org.hito.finance.ledger.LedgerEntry;
-import org.hito.platform.Rows;
+import org.hito.platform.sql.Rows;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;

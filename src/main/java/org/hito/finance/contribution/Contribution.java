@@ -9,7 +9,7 @@ import org.hito.finance.ledger.Spendings;
 import org.hito.organisation.register.ActorKind;
 import org.hito.organisation.register.NormalisedNumbers;
 import org.hito.platform.Permission;
-import org.hito.platform.StateConflict;
+import org.hito.platform.problem.StateConflict;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -7,10 +7,10 @@ import org.hito.command.SubjectLoader;
 import org.hito.command.Target;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.TeamAccess;
-import org.hito.platform.Cursor;
-import org.hito.platform.NotFound;
-import org.hito.platform.PageOf;
 import org.hito.platform.past.AsOfReader;
+import org.hito.platform.problem.NotFound;
+import org.hito.platform.sql.Cursor;
+import org.hito.platform.sql.PageOf;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 

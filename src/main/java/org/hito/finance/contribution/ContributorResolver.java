@@ -9,7 +9,7 @@ import org.hito.organisation.register.Organisation;
 import org.hito.organisation.register.Organisations;
 import org.hito.organisation.register.ParticipantRegister;
 import org.hito.platform.Ids;
-import org.hito.platform.TaxId;
+import org.hito.platform.colombia.TaxId;
 import org.hito.workflow.task.form.Answers;
 import org.springframework.stereotype.Component;
 

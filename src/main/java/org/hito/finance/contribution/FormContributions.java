@@ -17,7 +17,7 @@ import java.util.function.BiPredicate;
 import java.util.stream.Stream;
 import org.hito.finance.ledger.Movement;
 import org.hito.finance.period.ClosedYearGuard;
-import org.hito.platform.CommunityCalendar;
+import org.hito.platform.community.CommunityCalendar;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;

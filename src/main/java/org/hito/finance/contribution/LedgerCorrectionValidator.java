@@ -11,7 +11,7 @@ import org.hito.finance.ledger.EntryTitles;
 import org.hito.finance.ledger.LedgerEntries;
 import org.hito.finance.ledger.LedgerEntry;
 import org.hito.finance.ledger.Spendings;
-import org.hito.platform.web.Amounts;
+import org.hito.platform.i18n.Amounts;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 

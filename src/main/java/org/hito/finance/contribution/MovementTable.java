@@ -7,7 +7,7 @@ import java.util.UUID;
 import org.hito.annulment.Annulments;
 import org.hito.finance.ledger.LedgerEntry;
 import org.hito.finance.ledger.Movement;
-import org.hito.platform.Rows;
+import org.hito.platform.sql.Rows;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;

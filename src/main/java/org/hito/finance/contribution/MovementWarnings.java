@@ -4,9 +4,9 @@ import java.math.BigDecimal;
 import java.time.LocalDate;
 import org.hito.finance.ledger.MoneyEntryWarnings;
 import org.hito.finance.ledger.Movement;
-import org.hito.platform.PlausibilityWarnings;
-import org.hito.platform.web.Amounts;
-import org.hito.platform.web.DateFormatter;
+import org.hito.platform.i18n.Amounts;
+import org.hito.platform.i18n.DateFormatter;
+import org.hito.platform.problem.PlausibilityWarnings;
 import org.springframework.stereotype.Component;
 
 /**

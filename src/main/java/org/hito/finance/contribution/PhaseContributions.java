@@ -13,7 +13,7 @@ import org.hito.finance.contribution.FormContributions.Effect;
 import org.hito.organisation.register.ActorKind;
 import org.hito.organisation.register.Commitment;
 import org.hito.organisation.register.ParticipantRegister;
-import org.hito.platform.CommunityCalendar;
+import org.hito.platform.community.CommunityCalendar;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;

@@ -3,9 +3,9 @@ package org.hito.finance.contribution;
 import java.math.BigDecimal;
 import java.time.LocalDate;
 import java.util.List;
-import org.hito.platform.CommunityCalendar;
 import org.hito.platform.Permission;
-import org.hito.platform.StateConflict;
+import org.hito.platform.community.CommunityCalendar;
+import org.hito.platform.problem.StateConflict;
 import org.springframework.stereotype.Component;
 
 /** Stores a change of a contribution with its audit entry. The caller holds the pledge's lock. */

@@ -5,7 +5,7 @@ import java.util.Map;
 import org.hito.finance.period.ClosedYearGuard;
 import org.hito.form.FormOption;
 import org.hito.initiative.Initiatives;
-import org.hito.platform.web.Amounts;
+import org.hito.platform.i18n.Amounts;
 import org.hito.workflow.task.form.FormPrefill;
 import org.hito.workflow.task.form.TaskForms;
 import org.springframework.beans.factory.ObjectProvider;

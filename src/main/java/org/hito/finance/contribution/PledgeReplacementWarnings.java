@@ -4,8 +4,8 @@ import java.util.ArrayList;
 import java.util.List;
 import org.hito.finance.contribution.PledgeMatcher.Match;
 import org.hito.organisation.register.Organisations;
-import org.hito.platform.PlausibilityWarnings;
-import org.hito.platform.web.Amounts;
+import org.hito.platform.i18n.Amounts;
+import org.hito.platform.problem.PlausibilityWarnings;
 import org.springframework.context.support.DefaultMessageSourceResolvable;
 import org.springframework.stereotype.Component;
 

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 import org.hito.finance.contribution.FormContributions.Effect;
 import org.hito.finance.contribution.FormContributions.Unmatched;
 import org.hito.finance.contribution.PledgeMatcher.Match;
-import org.hito.platform.CommunityCalendar;
+import org.hito.platform.community.CommunityCalendar;
 import org.hito.workflow.task.answer.FormEntries;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;

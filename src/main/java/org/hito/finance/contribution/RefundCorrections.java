@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 import org.hito.finance.ledger.LedgerEntries;
 import org.hito.finance.ledger.LedgerEntry;
 import org.hito.finance.period.ClosedYearGuard;
-import org.hito.platform.StateConflict;
+import org.hito.platform.problem.StateConflict;
 import org.hito.workflow.task.command.FormInput;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;

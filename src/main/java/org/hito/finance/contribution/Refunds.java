@@ -14,7 +14,7 @@ import org.hito.finance.period.ClosedYearGuard;
 import org.hito.form.FieldError;
 import org.hito.initiative.TeamAccess;
 import org.hito.platform.Permission;
-import org.hito.platform.StateConflict;
+import org.hito.platform.problem.StateConflict;
 import org.hito.workflow.task.command.FormInput;
 import org.hito.workflow.task.form.Answers;
 import org.hito.workflow.task.form.FormPrefill;

@@ -2,9 +2,9 @@ package org.hito.finance.contribution;
 
 import org.hito.command.CommandRoute;
 import org.hito.initiative.TeamAccess;
-import org.hito.platform.CommunityCalendar;
 import org.hito.platform.Permission;
-import org.hito.platform.StateConflict;
+import org.hito.platform.community.CommunityCalendar;
+import org.hito.platform.problem.StateConflict;
 import org.hito.workflow.task.command.CommandForm;
 import org.hito.workflow.task.command.FormCommand;
 import org.hito.workflow.task.command.FormInput;

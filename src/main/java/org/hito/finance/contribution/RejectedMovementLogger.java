@@ -8,7 +8,7 @@ import org.hito.audit.AuditEntry;
 import org.hito.audit.AuditLog;
 import org.hito.form.FormInvalid;
 import org.hito.platform.AfterRequest;
-import org.hito.platform.ProblemException;
+import org.hito.platform.problem.ProblemException;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
 import org.springframework.stereotype.Component;

@@ -8,7 +8,7 @@ import org.hito.command.InputCommand;
 import org.hito.finance.period.ClosedYearGuard;
 import org.hito.initiative.TeamAccess;
 import org.hito.platform.Permission;
-import org.hito.platform.StateConflict;
+import org.hito.platform.problem.StateConflict;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.annotation.Order;
 

@@ -6,7 +6,7 @@ import java.util.UUID;
 import org.hito.command.CommandRoute;
 import org.hito.form.FormOption;
 import org.hito.platform.Permission;
-import org.hito.platform.StateConflict;
+import org.hito.platform.problem.StateConflict;
 import org.hito.workflow.task.command.CommandForm;
 import org.hito.workflow.task.command.FormCommand;
 import org.hito.workflow.task.command.FormInput;

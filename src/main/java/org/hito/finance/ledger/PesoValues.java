@@ -14,7 +14,7 @@ import org.hito.audit.record.RecordType;
 import org.hito.audit.record.RetentionClass;
 import org.hito.finance.FinanceAuditEvents;
 import org.hito.platform.CurrentUser;
-import org.hito.platform.Rows;
+import org.hito.platform.sql.Rows;
 import org.hito.workflow.task.form.TaskForms;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;

@@ -14,7 +14,7 @@ import org.hito.audit.record.RetentionClass;
 import org.hito.finance.FinanceAuditEvents;
 import org.hito.finance.ledger.Spendings;
 import org.hito.platform.CurrentUser;
-import org.hito.platform.Rows;
+import org.hito.platform.sql.Rows;
 import org.hito.workflow.task.form.TaskForms;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;

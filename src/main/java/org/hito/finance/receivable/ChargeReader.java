@@ -9,13 +9,13 @@ import java.util.UUID;
 import org.hito.command.SubjectLoader;
 import org.hito.command.Target;
 import org.hito.initiative.TeamAccess;
-import org.hito.platform.NotFound;
-import org.hito.platform.PageLimit;
-import org.hito.platform.PageOf;
 import org.hito.platform.Permission;
-import org.hito.platform.StateConflict;
 import org.hito.platform.list.SqlSource;
 import org.hito.platform.past.AsOfReader;
+import org.hito.platform.problem.NotFound;
+import org.hito.platform.problem.StateConflict;
+import org.hito.platform.sql.PageLimit;
+import org.hito.platform.sql.PageOf;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 

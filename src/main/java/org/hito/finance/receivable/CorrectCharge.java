@@ -13,7 +13,7 @@ import org.hito.form.FieldError;
 import org.hito.initiative.TeamAccess;
 import org.hito.platform.CurrentUser;
 import org.hito.platform.Permission;
-import org.hito.platform.StateConflict;
+import org.hito.platform.problem.StateConflict;
 import org.hito.workflow.task.command.CommandForm;
 import org.hito.workflow.task.command.FormCommand;
 import org.hito.workflow.task.command.FormInput;

@@ -6,7 +6,7 @@ import org.hito.initiative.closure.ClosureOutcome;
 import org.hito.initiative.closure.ClosureOutcomes;
 import org.hito.initiative.closure.OpenItemsAtClosure;
 import org.hito.initiative.event.InitiativeWoundUp;
-import org.hito.platform.web.Amounts;
+import org.hito.platform.i18n.Amounts;
 import org.springframework.context.MessageSource;
 import org.springframework.context.event.EventListener;
 import org.springframework.context.i18n.LocaleContextHolder;

@@ -2,7 +2,7 @@ package org.hito.finance.receivable;
 
 import java.math.BigDecimal;
 import java.util.Map;
-import org.hito.platform.ProblemException;
+import org.hito.platform.problem.ProblemException;
 import org.springframework.http.HttpStatus;
 
 /** Thrown if a payment exceeds what the firm owes. Reports the remaining amount. */

@@ -13,9 +13,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hito.finance.statement.StatementLedger.Pledge;
 import org.hito.initiative.InitiativeAccess;
-import org.hito.platform.CommunityCalendar;
 import org.hito.platform.RequestCache;
-import org.hito.platform.Rows;
+import org.hito.platform.community.CommunityCalendar;
+import org.hito.platform.sql.Rows;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 

@@ -11,7 +11,7 @@ import org.apache.commons.codec.digest.DigestUtils;
 import org.hito.finance.period.MoneyChanged;
 import org.hito.initiative.TeamRole;
 import org.hito.initiative.event.MarkedAsTrial;
-import org.hito.platform.Rows;
+import org.hito.platform.sql.Rows;
 import org.hito.workflow.task.pending.InAppNotifications;
 import org.springframework.context.event.EventListener;
 import org.springframework.jdbc.core.simple.JdbcClient;

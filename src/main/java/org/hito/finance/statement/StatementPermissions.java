@@ -6,8 +6,8 @@ import java.util.stream.Collectors;
 import org.hito.identity.People;
 import org.hito.initiative.Team;
 import org.hito.initiative.TeamRole;
-import org.hito.platform.NotAllowed;
 import org.hito.platform.Permission;
+import org.hito.platform.problem.NotAllowed;
 import org.springframework.stereotype.Component;
 
 /**

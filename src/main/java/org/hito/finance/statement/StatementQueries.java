@@ -13,8 +13,8 @@ import org.hito.finance.statement.StatementLedger.Pledge;
 import org.hito.initiative.Exclusion;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.closure.ClosureOutcomes;
-import org.hito.platform.CommunityCalendar;
-import org.hito.platform.Rows;
+import org.hito.platform.community.CommunityCalendar;
+import org.hito.platform.sql.Rows;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 

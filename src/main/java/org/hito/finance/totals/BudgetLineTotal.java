@@ -13,7 +13,7 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hito.organisation.register.NormalisedNumbers;
-import org.hito.platform.NameNormaliser;
+import org.hito.platform.text.NameNormaliser;
 import org.jspecify.annotations.Nullable;
 import org.springframework.util.StringUtils;
 

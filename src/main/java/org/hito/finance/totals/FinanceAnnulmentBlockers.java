@@ -5,7 +5,7 @@ import java.util.UUID;
 import org.hito.annulment.DependentRecords;
 import org.hito.annulment.DependentRecords.Dependent;
 import org.hito.initiative.closure.InitiativeDependents;
-import org.hito.platform.web.Amounts;
+import org.hito.platform.i18n.Amounts;
 import org.springframework.core.annotation.Order;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;

@@ -17,8 +17,8 @@ import org.hito.finance.contribution.ContributionBalances;
 import org.hito.finance.contribution.Contributions;
 import org.hito.finance.contribution.ResourcePlan;
 import org.hito.finance.contribution.ResourcePlans;
-import org.hito.platform.CommunityCalendar;
 import org.hito.platform.RequestCache;
+import org.hito.platform.community.CommunityCalendar;
 import org.springframework.stereotype.Component;
 
 /** Loads the pledges and resource plans of several initiatives at once. The caller checks who may read it. */

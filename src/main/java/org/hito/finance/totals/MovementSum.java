@@ -7,7 +7,7 @@ import java.util.Objects;
 import java.util.UUID;
 import org.hito.finance.contribution.Contribution;
 import org.hito.finance.ledger.Movement;
-import org.hito.platform.NameNormaliser;
+import org.hito.platform.text.NameNormaliser;
 import org.jspecify.annotations.Nullable;
 
 /** The total of the receipts or expenses that have the same initiative, contribution, year, currency and budget line. */

@@ -8,8 +8,8 @@ import org.hito.command.Target;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.InitiativeAccess.Sight;
 import org.hito.initiative.Initiatives;
-import org.hito.platform.NotFound;
 import org.hito.platform.past.AsOfReader;
+import org.hito.platform.problem.NotFound;
 import org.springframework.stereotype.Component;
 
 /**

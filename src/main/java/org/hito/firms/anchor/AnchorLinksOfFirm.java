@@ -9,7 +9,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hito.organisation.register.Organisation;
 import org.hito.organisation.register.OrganisationProfileSource;
-import org.hito.platform.web.Amounts;
+import org.hito.platform.i18n.Amounts;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;

@@ -13,7 +13,7 @@ import org.hito.initiative.TeamAccess;
 import org.hito.organisation.enrolment.Participation;
 import org.hito.organisation.register.RegisteredParticipant;
 import org.hito.platform.Permission;
-import org.hito.platform.StateConflict;
+import org.hito.platform.problem.StateConflict;
 import org.hito.workflow.task.command.CommandForm;
 import org.hito.workflow.task.command.FormCommand;
 import org.hito.workflow.task.command.FormInput;

@@ -11,7 +11,7 @@ import org.hito.firms.event.FirmEventStatus;
 import org.hito.firms.event.FirmEvents;
 import org.hito.initiative.TeamAccess;
 import org.hito.platform.Permission;
-import org.hito.platform.StateConflict;
+import org.hito.platform.problem.StateConflict;
 import org.hito.spreadsheet.mapping.Answers;
 import org.hito.spreadsheet.mapping.ImportSchema;
 import org.hito.spreadsheet.upload.ImportProgress;

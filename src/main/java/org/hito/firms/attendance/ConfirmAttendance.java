@@ -19,9 +19,9 @@ import org.hito.organisation.correction.ImportedOrganisations;
 import org.hito.organisation.enrolment.BulkEnrolment;
 import org.hito.organisation.register.Organisation;
 import org.hito.organisation.register.OrganisationBatches;
-import org.hito.platform.NotFound;
 import org.hito.platform.Permission;
-import org.hito.platform.StateConflict;
+import org.hito.platform.problem.NotFound;
+import org.hito.platform.problem.StateConflict;
 import org.hito.spreadsheet.upload.Upload;
 import org.hito.spreadsheet.upload.UploadStore;
 

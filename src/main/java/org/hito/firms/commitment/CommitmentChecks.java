@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import org.hito.initiative.event.InitiativeClosed;
-import org.hito.platform.CommunityCalendar;
+import org.hito.platform.community.CommunityCalendar;
 import org.hito.platform.scheduling.JobItem;
 import org.hito.platform.scheduling.JobItems;
 import org.hito.workflow.engine.Processes;

@@ -25,7 +25,7 @@ import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
 import org.hito.audit.record.Searchable;
 import org.hito.organisation.OrganisationAuditEvents;
-import org.hito.platform.Cursor;
+import org.hito.platform.sql.Cursor;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 

@@ -14,9 +14,9 @@ import org.hito.initiative.TeamAccess;
 import org.hito.organisation.register.CommitmentKind;
 import org.hito.organisation.register.ParticipantCommitments;
 import org.hito.organisation.register.ParticipantCommitments.StoredCommitment;
-import org.hito.platform.CommunityCalendar;
-import org.hito.platform.NotFound;
+import org.hito.platform.community.CommunityCalendar;
 import org.hito.platform.past.AsOfReader;
+import org.hito.platform.problem.NotFound;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 

@@ -13,7 +13,7 @@ import org.hito.initiative.TeamAccess;
 import org.hito.organisation.register.Organisations;
 import org.hito.organisation.register.ParticipantRegister;
 import org.hito.platform.Permission;
-import org.hito.platform.StateConflict;
+import org.hito.platform.problem.StateConflict;
 import org.springframework.stereotype.Component;
 
 /**

@@ -8,7 +8,7 @@ import java.util.UUID;
 import org.hito.firms.need.Contentment;
 import org.hito.organisation.register.SurvivingOrganisationSql;
 import org.hito.platform.RequestCache;
-import org.hito.platform.Rows;
+import org.hito.platform.sql.Rows;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;

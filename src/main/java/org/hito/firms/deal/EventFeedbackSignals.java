@@ -6,7 +6,7 @@ import org.hito.firms.leaving.EngagementSignal;
 import org.hito.firms.leaving.EngagementSignal.Kind;
 import org.hito.firms.leaving.EngagementSignalSource;
 import org.hito.firms.need.Contentment;
-import org.hito.platform.CommunityCalendar;
+import org.hito.platform.community.CommunityCalendar;
 import org.springframework.stereotype.Component;
 
 /** Supplies the ratings that firms gave after firm events, as input for estimating which firms may leave the initiative. */

@@ -8,7 +8,7 @@ import org.hito.firms.event.GuestAnswer;
 import org.hito.firms.question.FirmQuestionKind;
 import org.hito.firms.question.FirmQuestionSender;
 import org.hito.initiative.closure.OpenItemsAtClosure;
-import org.hito.platform.web.DateFormatter;
+import org.hito.platform.i18n.DateFormatter;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.core.annotation.Order;

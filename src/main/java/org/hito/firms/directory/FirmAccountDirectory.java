@@ -11,8 +11,8 @@ import org.hito.identity.People;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.Initiatives;
 import org.hito.platform.Ids;
-import org.hito.platform.NotFound;
-import org.hito.platform.PageOf;
+import org.hito.platform.problem.NotFound;
+import org.hito.platform.sql.PageOf;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 

@@ -5,8 +5,8 @@ import org.hito.command.LocksInitiative;
 import org.hito.command.SubjectLoader;
 import org.hito.command.Target;
 import org.hito.initiative.RecordAccess;
-import org.hito.platform.NotFound;
-import org.hito.platform.PageOf;
+import org.hito.platform.problem.NotFound;
+import org.hito.platform.sql.PageOf;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 

@@ -5,8 +5,8 @@ import org.hito.command.CommandRoute;
 import org.hito.command.Irreversible;
 import org.hito.initiative.Team;
 import org.hito.platform.CurrentUser;
-import org.hito.platform.NotAllowed;
 import org.hito.platform.Permission;
+import org.hito.platform.problem.NotAllowed;
 
 /**
  * Lets any team member withdraw a firm's entry from the business directory. This works even while the initiative is on

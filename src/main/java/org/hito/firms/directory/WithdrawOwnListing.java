@@ -7,7 +7,7 @@ import org.hito.command.Irreversible;
 import org.hito.firms.directory.FirmAccountDirectory.Participant;
 import org.hito.identity.OpenToFirms;
 import org.hito.platform.Permission;
-import org.hito.platform.StateConflict;
+import org.hito.platform.problem.StateConflict;
 
 /** Lets a signed-in firm withdraw its own entry from the business directory, also while the initiative is on hold. */
 @OpenToFirms

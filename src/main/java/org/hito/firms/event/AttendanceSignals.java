@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 import org.hito.firms.leaving.EngagementSignal;
 import org.hito.firms.leaving.EngagementSignal.Kind;
 import org.hito.firms.leaving.EngagementSignalSource;
-import org.hito.platform.CommunityCalendar;
+import org.hito.platform.community.CommunityCalendar;
 import org.springframework.stereotype.Component;
 
 /**

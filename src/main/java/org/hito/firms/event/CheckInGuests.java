@@ -19,9 +19,9 @@ import org.hito.organisation.register.OrganisationFacts;
 import org.hito.organisation.register.Organisations;
 import org.hito.organisation.register.ParticipantRegister;
 import org.hito.platform.Ids;
-import org.hito.platform.NotFound;
 import org.hito.platform.Permission;
-import org.hito.platform.StateConflict;
+import org.hito.platform.problem.NotFound;
+import org.hito.platform.problem.StateConflict;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.SimpleTypeConverter;
 

@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import org.hito.firms.need.Need;
-import org.hito.platform.NameNormaliser;
+import org.hito.platform.text.NameNormaliser;
 import org.hito.workflow.prefill.AnswersInForce;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.JsonNode;

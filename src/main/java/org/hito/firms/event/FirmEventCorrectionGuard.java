@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.hito.firms.question.QuestionRetraction;
-import org.hito.platform.StateConflict;
+import org.hito.platform.problem.StateConflict;
 import org.hito.register.StoredRow;
 import org.hito.workflow.engine.Processes;
 import org.springframework.stereotype.Component;

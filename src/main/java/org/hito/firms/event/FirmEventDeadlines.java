@@ -3,8 +3,8 @@ package org.hito.firms.event;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.LocalDate;
-import org.hito.platform.CommunityCalendar;
-import org.hito.platform.WorkingDays;
+import org.hito.platform.community.CommunityCalendar;
+import org.hito.platform.community.WorkingDays;
 import org.hito.workflow.task.answer.FormEntries;
 import org.springframework.stereotype.Component;
 

@@ -10,8 +10,8 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import org.hito.platform.RequestCache;
-import org.hito.platform.Rows;
 import org.hito.platform.lock.InitiativeLocks;
+import org.hito.platform.sql.Rows;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 

@@ -11,13 +11,13 @@ import org.hito.command.Target;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.InitiativeAccess.Sight;
 import org.hito.initiative.Initiatives;
-import org.hito.platform.CommunityCalendar;
 import org.hito.platform.CurrentUser;
-import org.hito.platform.NotFound;
 import org.hito.platform.Permission;
-import org.hito.platform.StateConflict;
+import org.hito.platform.community.CommunityCalendar;
+import org.hito.platform.i18n.DateFormatter;
 import org.hito.platform.past.AsOfReader;
-import org.hito.platform.web.DateFormatter;
+import org.hito.platform.problem.NotFound;
+import org.hito.platform.problem.StateConflict;
 import org.springframework.stereotype.Component;
 
 /** Reads firm events. Dealings between firms are visible only to the initiative's team and auditors. */

@@ -6,7 +6,7 @@ import java.util.List;
 import org.hito.initiative.InitiativeStatus;
 import org.hito.initiative.Initiatives;
 import org.hito.initiative.event.InitiativeResumed;
-import org.hito.platform.CommunityCalendar;
+import org.hito.platform.community.CommunityCalendar;
 import org.hito.workflow.engine.Processes;
 import org.springframework.context.event.EventListener;
 import org.springframework.stereotype.Component;

@@ -11,7 +11,7 @@ import org.hito.firms.question.FirmQuestion;
 import org.hito.firms.question.FirmQuestionKind;
 import org.hito.firms.question.FirmQuestionSender;
 import org.hito.firms.question.FirmQuestions;
-import org.hito.platform.CommunityCalendar;
+import org.hito.platform.community.CommunityCalendar;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;

@@ -16,7 +16,7 @@ import org.hito.firms.question.FirmQuestion;
 import org.hito.firms.question.FirmQuestionKind;
 import org.hito.firms.question.FirmQuestionType;
 import org.hito.firms.question.FirmReply;
-import org.hito.platform.CommunityCalendar;
+import org.hito.platform.community.CommunityCalendar;
 import org.hito.workflow.task.form.FormPrefill;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;

@@ -6,7 +6,7 @@ import java.util.UUID;
 import java.util.stream.IntStream;
 import org.hito.firms.need.Need;
 import org.hito.organisation.register.SurvivingOrganisationSql;
-import org.hito.platform.Rows;
+import org.hito.platform.sql.Rows;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.UUID;
 import org.hito.firms.need.UpcomingFirmEvents;
 import org.hito.form.FormOption;
-import org.hito.platform.CommunityCalendar;
+import org.hito.platform.community.CommunityCalendar;
 import org.springframework.stereotype.Component;
 
 /** Offers upcoming firm events as possible answers to a firm's need. */

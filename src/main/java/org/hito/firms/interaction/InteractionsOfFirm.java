@@ -10,7 +10,7 @@ import org.hito.organisation.register.OrganisationProfileSource;
 import org.hito.organisation.register.Organisations;
 import org.hito.organisation.register.TimelineEntry;
 import org.hito.organisation.register.TimelineKind;
-import org.hito.platform.CommunityCalendar;
+import org.hito.platform.community.CommunityCalendar;
 import org.hito.register.Register;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;

@@ -6,7 +6,7 @@ import java.util.Optional;
 import org.hito.command.CommandRoute;
 import org.hito.command.Redirect;
 import org.hito.initiative.Initiative;
-import org.hito.platform.CommunityCalendar;
+import org.hito.platform.community.CommunityCalendar;
 import org.hito.register.AddRecord;
 import org.hito.register.Register;
 import org.hito.workflow.task.command.CommandForm;

@@ -8,7 +8,7 @@ import org.hito.firms.need.AnswerKind;
 import org.hito.firms.need.Need;
 import org.hito.firms.need.NeedAnswer;
 import org.hito.firms.need.Needs;
-import org.hito.platform.CommunityCalendar;
+import org.hito.platform.community.CommunityCalendar;
 import org.springframework.stereotype.Component;
 
 /**

@@ -9,8 +9,8 @@ import org.hito.firms.leaving.EngagementSignal.Kind;
 import org.hito.initiative.lookup.InitiativeProjects;
 import org.hito.organisation.register.ParticipantRegister;
 import org.hito.organisation.register.RegisteredParticipant;
-import org.hito.platform.CommunityCalendar;
-import org.hito.platform.NameNormaliser;
+import org.hito.platform.community.CommunityCalendar;
+import org.hito.platform.text.NameNormaliser;
 import org.springframework.stereotype.Component;
 
 /**

@@ -10,7 +10,7 @@ import org.hito.audit.record.Searchable;
 import org.hito.firms.FirmAuditEvents;
 import org.hito.initiative.TeamAccess;
 import org.hito.organisation.enrolment.Participation;
-import org.hito.platform.CommunityCalendar;
+import org.hito.platform.community.CommunityCalendar;
 import org.hito.platform.list.SortKey;
 import org.hito.register.Register;
 import org.hito.register.Registers;

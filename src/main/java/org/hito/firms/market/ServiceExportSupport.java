@@ -3,8 +3,8 @@ package org.hito.firms.market;
 import java.util.List;
 import java.util.UUID;
 import org.hito.firms.service.Services;
-import org.hito.platform.PageLimit;
-import org.hito.platform.PageOf;
+import org.hito.platform.sql.PageLimit;
+import org.hito.platform.sql.PageOf;
 import org.springframework.core.annotation.Order;
 import org.springframework.stereotype.Component;
 

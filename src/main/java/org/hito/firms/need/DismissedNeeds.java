@@ -2,7 +2,7 @@ package org.hito.firms.need;
 
 import java.util.List;
 import java.util.UUID;
-import org.hito.platform.Rows;
+import org.hito.platform.sql.Rows;
 import org.hito.register.StoredRow;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;

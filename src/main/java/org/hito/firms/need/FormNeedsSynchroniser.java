@@ -8,7 +8,7 @@ import java.util.UUID;
 import org.hito.firms.need.DismissedNeeds.Dismissed;
 import org.hito.initiative.event.NeedsReported;
 import org.hito.organisation.register.ParticipantRegister;
-import org.hito.platform.CommunityCalendar;
+import org.hito.platform.community.CommunityCalendar;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.event.EventListener;
 import org.springframework.stereotype.Component;

@@ -8,7 +8,7 @@ import org.hito.audit.AuditLog;
 import org.hito.audit.AuditStream;
 import org.hito.firms.FirmAuditEvents;
 import org.hito.platform.CurrentUser;
-import org.hito.platform.StateConflict;
+import org.hito.platform.problem.StateConflict;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;

@@ -9,8 +9,8 @@ import org.hito.form.FormOption;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.Initiatives;
 import org.hito.initiative.TeamAccess;
-import org.hito.platform.NotFound;
 import org.hito.platform.past.AsOfReader;
+import org.hito.platform.problem.NotFound;
 import org.springframework.stereotype.Component;
 
 /** Finds the networks that the current user may see. */

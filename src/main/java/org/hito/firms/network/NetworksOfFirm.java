@@ -6,7 +6,7 @@ import java.util.UUID;
 import java.util.function.Function;
 import org.hito.organisation.register.Organisation;
 import org.hito.organisation.register.OrganisationProfileSource;
-import org.hito.platform.web.DateFormatter;
+import org.hito.platform.i18n.DateFormatter;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;

@@ -12,7 +12,7 @@ import org.hito.organisation.overview.FirmProfile;
 import org.hito.organisation.overview.FirmProfiles;
 import org.hito.organisation.register.Organisation;
 import org.hito.organisation.register.Organisations;
-import org.hito.platform.NotFound;
+import org.hito.platform.problem.NotFound;
 import org.hito.workflow.engine.DeployedForms;
 import org.hito.workflow.task.form.StartFormSubject;
 import org.hito.workflow.task.form.TaskForms;

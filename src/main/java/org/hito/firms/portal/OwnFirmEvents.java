@@ -15,7 +15,7 @@ import org.hito.firms.portal.OwnFirmEvent.OwnMeeting;
 import org.hito.firms.question.FirmAnswerLinks;
 import org.hito.firms.question.FirmQuestion;
 import org.hito.initiative.Initiatives;
-import org.hito.platform.CommunityCalendar;
+import org.hito.platform.community.CommunityCalendar;
 import org.springframework.stereotype.Component;
 
 /** Lists the current and upcoming firm events to which a firm is invited. */

@@ -11,7 +11,7 @@ import org.hito.initiative.Initiative;
 import org.hito.initiative.Team;
 import org.hito.initiative.TeamRole;
 import org.hito.organisation.register.OrganisationProfileSource;
-import org.hito.platform.CommunityProfile;
+import org.hito.platform.community.CommunityProfile;
 import org.springframework.stereotype.Component;
 
 /** Tells the current user's firm what it owes, how to pay it and whom to ask. */

@@ -11,8 +11,8 @@ import org.hito.identity.OpenToFirms;
 import org.hito.organisation.contact.Contact;
 import org.hito.organisation.contact.ContactPurpose;
 import org.hito.organisation.contact.ReachableContacts;
-import org.hito.platform.NotFound;
 import org.hito.platform.Permission;
+import org.hito.platform.problem.NotFound;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 

@@ -10,7 +10,7 @@ import java.util.Set;
 import java.util.UUID;
 import org.hito.identity.SecretToken;
 import org.hito.platform.RequestCache;
-import org.hito.platform.Rows;
+import org.hito.platform.sql.Rows;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;

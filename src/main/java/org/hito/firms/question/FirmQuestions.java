@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.UUID;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.event.InitiativeClosed;
-import org.hito.platform.NotFound;
+import org.hito.platform.problem.NotFound;
 import org.springframework.context.event.EventListener;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;

@@ -1,7 +1,7 @@
 package org.hito.firms.question;
 
 import org.hito.firms.need.Needs;
-import org.hito.platform.CommunityCalendar;
+import org.hito.platform.community.CommunityCalendar;
 import org.hito.platform.scheduling.JobItem;
 import org.hito.platform.scheduling.JobItems;
 import org.springframework.scheduling.annotation.Scheduled;

@@ -10,7 +10,7 @@ import org.hito.firms.need.NeedOutcomeRecorder;
 import org.hito.firms.need.Needs;
 import org.hito.initiative.TeamAccess;
 import org.hito.platform.Permission;
-import org.hito.platform.StateConflict;
+import org.hito.platform.problem.StateConflict;
 import org.hito.workflow.task.command.CommandForm;
 import org.hito.workflow.task.command.CommandFormLayout;
 import org.hito.workflow.task.command.FormCommand;

@@ -7,7 +7,7 @@ import org.hito.firms.need.Needs;
 import org.hito.firms.referral.Referral.ReferralOutcome;
 import org.hito.organisation.register.Organisation;
 import org.hito.organisation.register.OrganisationProfileSource;
-import org.hito.platform.web.Amounts;
+import org.hito.platform.i18n.Amounts;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.core.annotation.Order;

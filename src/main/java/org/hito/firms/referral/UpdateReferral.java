@@ -3,7 +3,7 @@ package org.hito.firms.referral;
 import org.hito.command.CommandRoute;
 import org.hito.firms.FirmAuditEvents;
 import org.hito.firms.referral.Referral.ReferralOutcome;
-import org.hito.platform.CommunityCalendar;
+import org.hito.platform.community.CommunityCalendar;
 import org.hito.register.EditRecord;
 import org.hito.register.Register;
 import org.hito.workflow.task.command.CommandForm;

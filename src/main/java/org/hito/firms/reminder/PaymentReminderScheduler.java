@@ -1,6 +1,6 @@
 package org.hito.firms.reminder;
 
-import org.hito.platform.CommunityCalendar;
+import org.hito.platform.community.CommunityCalendar;
 import org.hito.platform.scheduling.JobItem;
 import org.hito.platform.scheduling.JobItems;
 import org.springframework.scheduling.annotation.Scheduled;

@@ -5,9 +5,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import org.hito.firms.service.Services;
-import org.hito.platform.CommunityCalendar;
-import org.hito.platform.Rows;
+import org.hito.platform.community.CommunityCalendar;
 import org.hito.platform.lock.InitiativeLocks;
+import org.hito.platform.sql.Rows;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 

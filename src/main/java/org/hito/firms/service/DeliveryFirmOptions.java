@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 import org.hito.form.FormOption;
 import org.hito.organisation.enrolment.Participation;
 import org.hito.platform.Ids;
-import org.hito.platform.TaxId;
+import org.hito.platform.colombia.TaxId;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.jdbc.core.simple.JdbcClient;

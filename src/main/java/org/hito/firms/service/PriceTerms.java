@@ -3,7 +3,7 @@ package org.hito.firms.service;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
-import org.hito.platform.web.Amounts;
+import org.hito.platform.i18n.Amounts;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;

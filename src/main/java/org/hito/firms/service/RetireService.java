@@ -10,7 +10,7 @@ import org.hito.command.None;
 import org.hito.command.ReasonRequest;
 import org.hito.initiative.TeamAccess;
 import org.hito.platform.Permission;
-import org.hito.platform.StateConflict;
+import org.hito.platform.problem.StateConflict;
 
 /** Removes a service from the catalogue. Its deliveries stay on record. */
 @CommandRoute(

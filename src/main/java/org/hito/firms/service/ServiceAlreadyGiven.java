@@ -3,7 +3,7 @@ package org.hito.firms.service;
 import java.time.LocalDate;
 import java.util.Map;
 import java.util.UUID;
-import org.hito.platform.ProblemException;
+import org.hito.platform.problem.ProblemException;
 import org.springframework.http.HttpStatus;
 
 /**

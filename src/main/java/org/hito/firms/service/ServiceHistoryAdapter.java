@@ -3,8 +3,8 @@ package org.hito.firms.service;
 import java.util.UUID;
 import org.hito.organisation.register.OrganisationProfileSource.Line;
 import org.hito.organisation.register.ServiceHistory;
-import org.hito.platform.PageLimit;
-import org.hito.platform.PageOf;
+import org.hito.platform.sql.PageLimit;
+import org.hito.platform.sql.PageOf;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 

@@ -6,7 +6,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.hito.platform.SearchPatterns;
+import org.hito.platform.text.SearchPatterns;
 
 /**
  * The month names and regular expressions that the parsers of dates and periods share. Patterns apply to {@linkplain

@@ -2,7 +2,7 @@ package org.hito.form.typed;
 
 import java.text.Normalizer;
 import java.util.regex.Pattern;
-import org.hito.platform.InvisibleCharacters;
+import org.hito.platform.text.InvisibleCharacters;
 
 /**
  * Normalises typed text for storage: composed Unicode (NFC), one kind of line break, no zero-width spaces and no surrounding

@@ -4,10 +4,10 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import org.hito.form.activity.ActivityClass;
-import org.hito.form.activity.ActivityClasses;
-import org.hito.platform.PhoneNumbers;
-import org.hito.platform.TaxId;
+import org.hito.platform.colombia.ActivityClass;
+import org.hito.platform.colombia.ActivityClasses;
+import org.hito.platform.colombia.PhoneNumbers;
+import org.hito.platform.colombia.TaxId;
 
 /**
  * The kinds of text that people write in many ways, such as tax ids and phone numbers ({@code properties.holds}). Input from

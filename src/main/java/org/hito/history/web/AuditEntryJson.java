@@ -6,7 +6,7 @@ import java.util.Map;
 import org.hito.audit.HistoryEntry;
 import org.hito.history.InitiativeHistory.DescribedEntry;
 import org.hito.platform.ActingUser;
-import org.hito.platform.CommunityCalendar;
+import org.hito.platform.community.CommunityCalendar;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -3,7 +3,7 @@ package org.hito.history.web;
 import java.io.PrintWriter;
 import java.util.stream.Stream;
 import org.hito.history.InitiativeHistory.DescribedEntry;
-import org.hito.platform.CommunityCalendar;
+import org.hito.platform.community.CommunityCalendar;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.json.JsonMapper;
 

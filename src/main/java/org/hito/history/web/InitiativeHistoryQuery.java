@@ -7,7 +7,7 @@ import java.util.UUID;
 import java.util.stream.Stream;
 import org.hito.history.InitiativeHistory.Filter;
 import org.hito.initiative.Phase;
-import org.hito.platform.CommunityCalendar;
+import org.hito.platform.community.CommunityCalendar;
 import org.jspecify.annotations.Nullable;
 import org.springframework.format.annotation.DateTimeFormat;
 import org.springframework.web.util.UriComponentsBuilder;

@@ -13,7 +13,7 @@ import org.hito.identity.PersonView;
 import org.hito.identity.Role;
 import org.hito.identity.person.PersonRules;
 import org.hito.identity.person.RequestPersonCache;
-import org.hito.platform.NotFound;
+import org.hito.platform.problem.NotFound;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

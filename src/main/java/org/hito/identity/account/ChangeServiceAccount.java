@@ -16,8 +16,8 @@ import org.hito.command.Versioned;
 import org.hito.identity.People;
 import org.hito.identity.Role;
 import org.hito.platform.Permission;
-import org.hito.platform.web.ApiSubject;
-import org.hito.platform.web.ApiTag;
+import org.hito.platform.openapi.ApiSubject;
+import org.hito.platform.openapi.ApiTag;
 
 /** Changes or disables a service account. */
 @CommandRoute(

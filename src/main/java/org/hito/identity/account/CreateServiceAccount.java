@@ -7,8 +7,8 @@ import org.hito.command.None;
 import org.hito.identity.People;
 import org.hito.identity.Role;
 import org.hito.platform.Permission;
-import org.hito.platform.web.ApiSubject;
-import org.hito.platform.web.ApiTag;
+import org.hito.platform.openapi.ApiSubject;
+import org.hito.platform.openapi.ApiTag;
 import org.springframework.http.HttpStatus;
 
 /** Creates the account of another system. */

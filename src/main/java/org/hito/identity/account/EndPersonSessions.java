@@ -8,8 +8,8 @@ import org.hito.command.None;
 import org.hito.identity.IdentityAuditEvents;
 import org.hito.identity.People;
 import org.hito.identity.Role;
-import org.hito.platform.NotFound;
 import org.hito.platform.Permission;
+import org.hito.platform.problem.NotFound;
 import org.springframework.http.HttpStatus;
 
 /** Signs a person out of all browsers. */

@@ -7,7 +7,7 @@ import org.hito.command.Target;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
 import org.hito.identity.person.PeopleQueries;
-import org.hito.platform.NotFound;
+import org.hito.platform.problem.NotFound;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 

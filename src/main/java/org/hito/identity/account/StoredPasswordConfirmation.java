@@ -7,7 +7,7 @@ import org.hito.identity.person.PasswordRules;
 import org.hito.identity.person.PersonRules;
 import org.hito.identity.signin.SignInThrottle;
 import org.hito.platform.CurrentUser;
-import org.hito.platform.ProblemException;
+import org.hito.platform.problem.ProblemException;
 import org.springframework.security.crypto.password.PasswordEncoder;
 import org.springframework.stereotype.Component;
 

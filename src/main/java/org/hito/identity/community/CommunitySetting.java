@@ -3,8 +3,8 @@ package org.hito.identity.community;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import org.hito.platform.BadInput;
 import org.hito.platform.Permission;
+import org.hito.platform.problem.BadInput;
 import org.jspecify.annotations.Nullable;
 
 /**

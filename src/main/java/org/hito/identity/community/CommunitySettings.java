@@ -1,8 +1,8 @@
 package org.hito.identity.community;
 
 import java.util.Optional;
-import org.hito.platform.CommunityProfile;
 import org.hito.platform.RequestCache;
+import org.hito.platform.community.CommunityProfile;
 import org.springframework.stereotype.Component;
 
 /** Gives modules the current values of community settings. */

@@ -2,7 +2,7 @@ package org.hito.identity.community;
 
 import org.hito.identity.People;
 import org.hito.identity.Role;
-import org.hito.platform.CommunityProfile;
+import org.hito.platform.community.CommunityProfile;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.core.annotation.Order;

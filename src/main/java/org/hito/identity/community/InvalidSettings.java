@@ -1,7 +1,7 @@
 package org.hito.identity.community;
 
 import java.util.Map;
-import org.hito.platform.BadInput;
+import org.hito.platform.problem.BadInput;
 
 /** Thrown if some of the settings submitted together are invalid. None of them is changed. */
 public class InvalidSettings extends BadInput {

@@ -14,10 +14,10 @@ import javax.imageio.ImageIO;
 import javax.imageio.ImageReader;
 import javax.imageio.stream.ImageInputStream;
 import org.apache.commons.codec.digest.DigestUtils;
-import org.hito.platform.BadInput;
-import org.hito.platform.Colour;
-import org.hito.platform.CommunityProfile;
-import org.hito.platform.Rendering;
+import org.hito.platform.community.Colour;
+import org.hito.platform.community.CommunityProfile;
+import org.hito.platform.print.Rendering;
+import org.hito.platform.problem.BadInput;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
 

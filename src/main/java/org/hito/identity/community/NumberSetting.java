@@ -4,8 +4,8 @@ import java.math.BigDecimal;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.hito.platform.BadInput;
-import org.hito.platform.CommunityProfile;
+import org.hito.platform.community.CommunityProfile;
+import org.hito.platform.problem.BadInput;
 
 /** A community setting whose value is a whole number. */
 public abstract class NumberSetting implements CommunitySetting {

@@ -2,8 +2,8 @@ package org.hito.identity.community;
 
 import java.util.List;
 import java.util.function.UnaryOperator;
-import org.hito.platform.BadInput;
-import org.hito.platform.InvisibleCharacters;
+import org.hito.platform.problem.BadInput;
+import org.hito.platform.text.InvisibleCharacters;
 
 /** A community setting that is typed in rather than chosen from a list. */
 record TextSetting(String name, Part part, Kind kind, String configured, UnaryOperator<String> reader)

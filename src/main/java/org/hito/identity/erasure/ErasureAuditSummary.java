@@ -10,7 +10,7 @@ import org.hito.audit.AuditEntry;
 import org.hito.identity.erasure.ErasableTermSelector.Verdict;
 import org.hito.identity.erasure.Erasure.Place;
 import org.hito.identity.erasure.PersonalDataFinder.Trace;
-import org.hito.platform.CommunityCalendar;
+import org.hito.platform.community.CommunityCalendar;
 
 /**
  * Adds a summary to the audit entry of an erasure: how much was erased, how much is retained, why and until when. This

@@ -1,7 +1,7 @@
 package org.hito.identity.erasure;
 
-import org.hito.platform.BadInput;
-import org.hito.platform.StoredEnum;
+import org.hito.platform.problem.BadInput;
+import org.hito.platform.sql.StoredEnum;
 import org.jspecify.annotations.Nullable;
 
 /** The reason for an erasure. The label is {@code keeping.ground.<NAME>}. */

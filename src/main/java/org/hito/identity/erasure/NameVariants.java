@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.hito.platform.NameNormaliser;
+import org.hito.platform.text.NameNormaliser;
 
 /** Derives the short forms of a person's name: two or more words of the full name, in their order. */
 final class NameVariants {

@@ -2,7 +2,7 @@ package org.hito.identity.erasure;
 
 import java.util.Arrays;
 import java.util.regex.Pattern;
-import org.hito.platform.DirectTableAccess;
+import org.hito.platform.sql.DirectTableAccess;
 
 /** The categories of data that take up space in the database. Each label is {@code keeping.stored.<NAME>} in i18n. */
 @DirectTableAccess("Groups all tables to report their size on disk.")

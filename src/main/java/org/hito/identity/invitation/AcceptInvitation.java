@@ -5,7 +5,7 @@ import org.hito.identity.People;
 import org.hito.identity.PersonView;
 import org.hito.identity.account.PasswordChange;
 import org.hito.identity.provider.AccountLinked;
-import org.hito.platform.NotFound;
+import org.hito.platform.problem.NotFound;
 import org.springframework.context.event.EventListener;
 import org.springframework.stereotype.Component;
 

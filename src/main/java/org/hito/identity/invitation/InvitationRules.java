@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 import org.hito.identity.Role;
 import org.hito.identity.SeatsToFill;
 import org.hito.identity.person.PersonRules;
-import org.hito.platform.NameNormaliser;
+import org.hito.platform.text.NameNormaliser;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;

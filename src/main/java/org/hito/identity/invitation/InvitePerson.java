@@ -10,7 +10,7 @@ import org.hito.command.None;
 import org.hito.identity.People;
 import org.hito.identity.Role;
 import org.hito.platform.Permission;
-import org.hito.platform.PlausibilityWarnings;
+import org.hito.platform.problem.PlausibilityWarnings;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
 

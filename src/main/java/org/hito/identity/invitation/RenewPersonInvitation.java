@@ -12,7 +12,7 @@ import org.hito.identity.account.PersonId;
 import org.hito.identity.person.AccountAddresses;
 import org.hito.identity.person.AlteredAddresses;
 import org.hito.platform.Permission;
-import org.hito.platform.StateConflict;
+import org.hito.platform.problem.StateConflict;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
 

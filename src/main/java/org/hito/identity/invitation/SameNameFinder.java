@@ -6,7 +6,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
-import org.hito.platform.NameNormaliser;
+import org.hito.platform.text.NameNormaliser;
 import org.springframework.stereotype.Component;
 
 /** Finds an existing user with the same name as a person invited without a mail address, to prevent duplicate accounts. */

@@ -13,7 +13,7 @@ import org.hito.identity.SeatsToFill;
 import org.hito.identity.account.PeopleRegister;
 import org.hito.identity.account.PersonId;
 import org.hito.platform.Permission;
-import org.hito.platform.StateConflict;
+import org.hito.platform.problem.StateConflict;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.http.HttpStatus;
 

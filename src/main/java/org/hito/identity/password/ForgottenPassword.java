@@ -78,7 +78,7 @@ public class ForgottenPassword {
      * @param typed a username or mail address
      * @param to the page to open once the password is set
      * @return completes when the mails are written; failures are only logged
-     * @throws org.hito.platform.TooManyRequests after too many attempts
+     * @throws org.hito.platform.problem.TooManyRequests after too many attempts
      */
     public CompletableFuture<Void> requestLink(String typed, String to, String address) {
         String who = typed.strip().toLowerCase(Locale.ROOT);

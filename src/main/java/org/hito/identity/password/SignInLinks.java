@@ -92,7 +92,7 @@ public class SignInLinks {
     /**
      * @param typed a username or a mail address
      * @param to the page to open after the sign-in
-     * @throws org.hito.platform.TooManyRequests after too many requests
+     * @throws org.hito.platform.problem.TooManyRequests after too many requests
      */
     public void request(String typed, String browser, String to, String address) {
         String who = typed.strip().toLowerCase(Locale.ROOT);

@@ -1,7 +1,7 @@
 package org.hito.identity.person;
 
 import java.util.UUID;
-import org.hito.platform.NotFound;
+import org.hito.platform.problem.NotFound;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;

@@ -22,7 +22,7 @@ import org.hito.identity.TokenArea;
 import org.hito.identity.TokenGrant;
 import org.hito.identity.TokenHolder;
 import org.hito.identity.TokenScope;
-import org.hito.platform.StoredEnum;
+import org.hito.platform.sql.StoredEnum;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 

@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import org.hito.identity.PersonView;
-import org.hito.platform.web.AsOfPaths;
+import org.hito.platform.past.AsOfPaths;
 import org.hito.platform.web.RequestPaths;
 import org.springframework.stereotype.Component;
 import org.springframework.web.context.request.RequestAttributes;

@@ -6,7 +6,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.hito.identity.signin.ExternalSignIns;
-import org.hito.platform.NotFound;
+import org.hito.platform.problem.NotFound;
 import org.hito.platform.startup.StartupRefused;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.bind.Bindable;

@@ -16,9 +16,9 @@ import org.hito.identity.IdentityAuditEvents;
 import org.hito.identity.OpenToFirms;
 import org.hito.identity.account.AccountProvisioning;
 import org.hito.platform.CurrentUser;
-import org.hito.platform.NotFound;
 import org.hito.platform.Permission;
-import org.hito.platform.StateConflict;
+import org.hito.platform.problem.NotFound;
+import org.hito.platform.problem.StateConflict;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
 

@@ -2,7 +2,7 @@ package org.hito.identity.provider;
 
 import java.util.Map;
 import java.util.Optional;
-import org.hito.platform.InvisibleCharacters;
+import org.hito.platform.text.InvisibleCharacters;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -8,7 +8,7 @@ import java.util.Objects;
 import java.util.Optional;
 import org.hito.identity.SecretToken;
 import org.hito.identity.person.PeopleQueries;
-import org.hito.platform.TooManyRequests;
+import org.hito.platform.problem.TooManyRequests;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;

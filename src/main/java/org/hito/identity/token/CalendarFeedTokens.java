@@ -16,7 +16,7 @@ import org.hito.identity.SecretToken;
 import org.hito.identity.person.AccessReopened;
 import org.hito.identity.person.PeopleQueries;
 import org.hito.platform.CurrentUser;
-import org.hito.platform.NotFound;
+import org.hito.platform.problem.NotFound;
 import org.springframework.context.event.EventListener;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;

@@ -10,8 +10,8 @@ import org.hito.command.Target;
 import org.hito.identity.OpenToFirms;
 import org.hito.platform.CurrentUser;
 import org.hito.platform.Permission;
-import org.hito.platform.web.ApiSubject;
-import org.hito.platform.web.ApiTag;
+import org.hito.platform.openapi.ApiSubject;
+import org.hito.platform.openapi.ApiTag;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
 

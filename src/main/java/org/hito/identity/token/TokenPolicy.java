@@ -16,11 +16,11 @@ import org.hito.identity.Role;
 import org.hito.identity.TokenArea;
 import org.hito.identity.TokenScope;
 import org.hito.identity.person.PersonRules;
-import org.hito.platform.CommunityCalendar;
-import org.hito.platform.InvisibleCharacters;
-import org.hito.platform.NotAllowed;
-import org.hito.platform.NotFound;
-import org.hito.platform.StateConflict;
+import org.hito.platform.community.CommunityCalendar;
+import org.hito.platform.problem.NotAllowed;
+import org.hito.platform.problem.NotFound;
+import org.hito.platform.problem.StateConflict;
+import org.hito.platform.text.InvisibleCharacters;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 

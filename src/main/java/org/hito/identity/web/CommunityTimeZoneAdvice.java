@@ -1,7 +1,7 @@
 package org.hito.identity.web;
 
 import java.time.ZoneId;
-import org.hito.platform.CommunityProfile;
+import org.hito.platform.community.CommunityProfile;
 import org.springframework.web.bind.annotation.ControllerAdvice;
 import org.springframework.web.bind.annotation.ModelAttribute;
 

@@ -8,7 +8,7 @@ import org.hito.identity.OpenToFirms;
 import org.hito.identity.People;
 import org.hito.platform.ActingUser;
 import org.hito.platform.CurrentUser;
-import org.hito.platform.NotFound;
+import org.hito.platform.problem.NotFound;
 import org.hito.platform.web.RequestPaths;
 import org.springframework.boot.webmvc.error.ErrorController;
 import org.springframework.core.Ordered;

@@ -8,7 +8,7 @@ import java.util.Objects;
 import org.hito.command.NotACommand;
 import org.hito.identity.OpenToFirms;
 import org.hito.identity.password.ForgottenPassword;
-import org.hito.platform.TooManyRequests;
+import org.hito.platform.problem.TooManyRequests;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpStatus;

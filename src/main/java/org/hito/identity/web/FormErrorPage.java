@@ -2,7 +2,7 @@ package org.hito.identity.web;
 
 import java.util.stream.Collectors;
 import org.hito.identity.InvalidAccountData;
-import org.hito.platform.InvalidData;
+import org.hito.platform.problem.InvalidData;
 import org.springframework.web.servlet.ModelAndView;
 
 /** Shows a form again with its validation errors. */

@@ -8,7 +8,7 @@ import org.hito.identity.PersonView;
 import org.hito.identity.SeatsOfPerson;
 import org.hito.platform.ActingUser;
 import org.hito.platform.CurrentUser;
-import org.hito.platform.LayoutUserProvider;
+import org.hito.platform.layout.LayoutUserProvider;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.stereotype.Component;
 import org.springframework.util.function.SingletonSupplier;

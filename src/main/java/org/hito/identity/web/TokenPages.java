@@ -16,7 +16,7 @@ import org.hito.identity.token.TokenPolicy;
 import org.hito.identity.token.TokenRequest;
 import org.hito.identity.token.TokenTerms;
 import org.hito.identity.token.Tokens;
-import org.hito.platform.PageLimit;
+import org.hito.platform.sql.PageLimit;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Controller;
 import org.springframework.web.bind.annotation.GetMapping;

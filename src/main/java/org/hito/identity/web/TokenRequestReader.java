@@ -5,7 +5,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import org.hito.command.InputChecks;
 import org.hito.identity.token.TokenRequest;
-import org.hito.platform.BadInput;
+import org.hito.platform.problem.BadInput;
 import org.springframework.http.converter.HttpMessageNotReadableException;
 import org.springframework.http.server.ServletServerHttpRequest;
 import org.springframework.stereotype.Component;

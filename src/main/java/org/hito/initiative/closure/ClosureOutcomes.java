@@ -9,7 +9,7 @@ import java.util.stream.Collectors;
 import org.hito.initiative.InitiativeStatus;
 import org.hito.initiative.Initiatives;
 import org.hito.platform.RequestCache;
-import org.hito.platform.Rows;
+import org.hito.platform.sql.Rows;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;

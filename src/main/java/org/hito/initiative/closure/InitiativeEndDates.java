@@ -10,7 +10,7 @@ import java.util.UUID;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.InitiativeStatus;
 import org.hito.initiative.Initiatives;
-import org.hito.platform.CommunityCalendar;
+import org.hito.platform.community.CommunityCalendar;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 

@@ -11,10 +11,10 @@ import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.InitiativeAuditEvents;
 import org.hito.initiative.Initiatives;
 import org.hito.platform.CurrentUser;
-import org.hito.platform.NotAllowed;
 import org.hito.platform.Permission;
-import org.hito.platform.StateConflict;
 import org.hito.platform.lock.InitiativeLocks;
+import org.hito.platform.problem.NotAllowed;
+import org.hito.platform.problem.StateConflict;
 import org.springframework.stereotype.Component;
 
 /** Withdraws a file that was uploaded by mistake. Its content stays stored, so that the audit log can still be verified. */

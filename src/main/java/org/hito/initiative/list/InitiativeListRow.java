@@ -17,7 +17,7 @@ import org.hito.initiative.InitiativeStatus;
 import org.hito.initiative.Milestone;
 import org.hito.initiative.MilestoneStatus;
 import org.hito.initiative.Phase;
-import org.hito.platform.StoredEnum;
+import org.hito.platform.sql.StoredEnum;
 import org.jspecify.annotations.Nullable;
 
 /**

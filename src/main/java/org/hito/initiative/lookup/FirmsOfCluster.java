@@ -3,7 +3,7 @@ package org.hito.initiative.lookup;
 import java.util.List;
 import java.util.UUID;
 import java.util.function.Predicate;
-import org.hito.platform.NameNormaliser;
+import org.hito.platform.text.NameNormaliser;
 
 /**
  * Looks up the firms that belong to an initiative's cluster, and recognises them by name. Implemented by the module

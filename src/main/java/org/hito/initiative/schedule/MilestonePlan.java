@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import org.hito.initiative.Milestone;
 import org.hito.initiative.Phase;
-import org.hito.platform.WorkingDays;
+import org.hito.platform.community.WorkingDays;
 
 /**
  * The rule for setting and moving planned dates: a milestone cannot be planned before the previous open milestone or after

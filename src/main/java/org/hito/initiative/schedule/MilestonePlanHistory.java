@@ -13,8 +13,8 @@ import org.hito.initiative.Initiative;
 import org.hito.initiative.Milestone;
 import org.hito.initiative.Phase;
 import org.hito.initiative.schedule.PlanChanges.PlanChange;
-import org.hito.platform.CommunityCalendar;
-import org.hito.platform.WorkingDays;
+import org.hito.platform.community.CommunityCalendar;
+import org.hito.platform.community.WorkingDays;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 

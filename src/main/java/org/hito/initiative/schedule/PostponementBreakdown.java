@@ -2,7 +2,7 @@ package org.hito.initiative.schedule;
 
 import java.time.LocalDate;
 import java.util.Optional;
-import org.hito.platform.WorkingDays;
+import org.hito.platform.community.WorkingDays;
 
 /**
  * Splits the postponement of a milestone or an annual plan's action into three numbers of working days: the delay so

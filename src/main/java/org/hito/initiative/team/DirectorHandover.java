@@ -16,7 +16,7 @@ import org.hito.initiative.InitiativeAuditEvents;
 import org.hito.initiative.Initiatives;
 import org.hito.initiative.Team;
 import org.hito.initiative.TeamRole;
-import org.hito.platform.CommunityCalendar;
+import org.hito.platform.community.CommunityCalendar;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.stereotype.Component;

@@ -12,8 +12,8 @@ import org.hito.identity.account.ServiceInitiatives;
 import org.hito.initiative.Initiatives;
 import org.hito.initiative.Team;
 import org.hito.initiative.TeamRole;
-import org.hito.platform.Rows;
-import org.hito.platform.SearchPatterns;
+import org.hito.platform.sql.Rows;
+import org.hito.platform.text.SearchPatterns;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 

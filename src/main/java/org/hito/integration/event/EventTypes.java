@@ -5,7 +5,7 @@ import java.util.Locale;
 import org.hito.audit.record.PublishedEvents;
 import org.hito.audit.record.PublishedEvents.Source;
 import org.hito.audit.record.RecordTypes;
-import org.hito.platform.BadInput;
+import org.hito.platform.problem.BadInput;
 import org.springframework.context.MessageSource;
 import org.springframework.stereotype.Component;
 

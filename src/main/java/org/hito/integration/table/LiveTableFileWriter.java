@@ -15,11 +15,11 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
-import org.hito.platform.PageOf;
-import org.hito.platform.Rendering;
-import org.hito.platform.web.Csv;
-import org.hito.platform.web.Workbooks;
-import org.hito.platform.web.XlsxSheet;
+import org.hito.platform.download.Csv;
+import org.hito.platform.download.Workbooks;
+import org.hito.platform.download.XlsxSheet;
+import org.hito.platform.print.Rendering;
+import org.hito.platform.sql.PageOf;
 import org.jspecify.annotations.Nullable;
 
 /**

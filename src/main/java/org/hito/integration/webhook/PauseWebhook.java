@@ -5,7 +5,7 @@ import org.hito.command.ButtonCommand;
 import org.hito.command.CommandRoute;
 import org.hito.command.None;
 import org.hito.platform.Permission;
-import org.hito.platform.StateConflict;
+import org.hito.platform.problem.StateConflict;
 
 /** Stops sending events to a webhook. They are still queued. */
 @CommandRoute(

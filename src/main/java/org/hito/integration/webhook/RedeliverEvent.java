@@ -6,8 +6,8 @@ import org.hito.command.ButtonCommand;
 import org.hito.command.CommandRoute;
 import org.hito.command.SubjectLoader;
 import org.hito.command.Target;
-import org.hito.platform.NotFound;
 import org.hito.platform.Permission;
+import org.hito.platform.problem.NotFound;
 
 /** Queues one event for delivery to a webhook again, whatever the earlier result. */
 @CommandRoute(

@@ -7,7 +7,7 @@ import org.hito.command.CommandRoute;
 import org.hito.command.Redirect;
 import org.hito.command.Target;
 import org.hito.platform.Permission;
-import org.hito.platform.StateConflict;
+import org.hito.platform.problem.StateConflict;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /** Sends a test message at once, even to a paused webhook, and waits for the result. */

@@ -10,7 +10,7 @@ import org.hito.integration.event.CloudEvents;
 import org.hito.integration.event.Event;
 import org.hito.integration.event.EventTypes;
 import org.hito.platform.Ids;
-import org.hito.platform.web.MessageFormatter;
+import org.hito.platform.i18n.MessageFormatter;
 import org.hito.platform.web.PublicUrl;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;

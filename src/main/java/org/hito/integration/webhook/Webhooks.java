@@ -13,11 +13,11 @@ import org.hito.integration.webhook.WebhookDelivery.DeliveryState;
 import org.hito.integration.webhook.WebhookDeliveryTable.Backlog;
 import org.hito.integration.webhook.WebhookView.PauseReason;
 import org.hito.integration.webhook.WebhookView.WebhookStatus;
-import org.hito.platform.Cursor;
 import org.hito.platform.Ids;
-import org.hito.platform.NotFound;
-import org.hito.platform.PageOf;
 import org.hito.platform.Permission;
+import org.hito.platform.problem.NotFound;
+import org.hito.platform.sql.Cursor;
+import org.hito.platform.sql.PageOf;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 

@@ -17,9 +17,9 @@ import org.hito.modelling.comparison.RecordedEvaluations.Recorded;
 import org.hito.modelling.comparison.TableImpact.ReplayedCase;
 import org.hito.modelling.release.ModelRelease;
 import org.hito.modelling.release.ModelReleases;
-import org.hito.platform.web.DateFormatter;
+import org.hito.platform.i18n.DateFormatter;
 import org.hito.workflow.engine.DecisionTrial;
-import org.hito.workflow.region.ModelFiles;
+import org.hito.workflow.validation.ModelFiles;
 import org.springframework.stereotype.Component;
 import org.springframework.util.ConcurrentLruCache;
 

@@ -8,7 +8,7 @@ import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.hito.workflow.region.RequestModel;
+import org.hito.workflow.validation.RequestModel;
 
 /**
  * Describes conditions, table cells and durations in plain language. Anything that it does not recognise stays as it was

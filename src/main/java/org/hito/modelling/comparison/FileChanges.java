@@ -3,7 +3,7 @@ package org.hito.modelling.comparison;
 import io.swagger.v3.oas.annotations.media.Schema;
 import java.util.List;
 import java.util.stream.Collectors;
-import org.hito.workflow.region.ModelFiles;
+import org.hito.workflow.validation.ModelFiles;
 import org.jspecify.annotations.Nullable;
 
 /**

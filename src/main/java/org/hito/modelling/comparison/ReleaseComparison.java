@@ -10,7 +10,7 @@ import org.hito.modelling.release.ActivationWarnings;
 import org.hito.modelling.release.ModelRelease;
 import org.hito.modelling.release.ModelReleases;
 import org.hito.modelling.release.ReleaseStatus;
-import org.hito.platform.web.SearchableMessageSource;
+import org.hito.platform.i18n.SearchableMessageSource;
 import org.hito.workflow.assignment.Assignees;
 import org.hito.workflow.engine.ShippedModels;
 import org.hito.workflow.region.RegionModels;

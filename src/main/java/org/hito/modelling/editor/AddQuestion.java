@@ -3,7 +3,7 @@ package org.hito.modelling.editor;
 import java.util.List;
 import org.hito.form.FieldType;
 import org.hito.workflow.engine.ModelChecks;
-import org.hito.workflow.region.ModelFault;
+import org.hito.workflow.validation.ModelFault;
 import org.springframework.core.annotation.Order;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.node.JsonNodeFactory;

@@ -10,7 +10,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hito.form.FormField;
-import org.hito.workflow.region.CustomVariables;
+import org.hito.workflow.validation.CustomVariables;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 import org.w3c.dom.Element;

@@ -3,7 +3,7 @@ package org.hito.modelling.editor;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.hito.workflow.region.RequestModel;
+import org.hito.workflow.validation.RequestModel;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.core.annotation.Order;
 import org.springframework.stereotype.Component;

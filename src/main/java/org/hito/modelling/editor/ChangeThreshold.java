@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 import org.hito.council.item.Item;
 import org.hito.form.FormSchema;
 import org.hito.form.FormTexts;
-import org.hito.platform.NotFound;
+import org.hito.platform.problem.NotFound;
 import org.springframework.core.annotation.Order;
 import org.springframework.stereotype.Component;
 import org.w3c.dom.Element;

@@ -2,7 +2,7 @@ package org.hito.modelling.editor;
 
 import java.util.List;
 import java.util.stream.Stream;
-import org.hito.workflow.region.ExtensionProperties;
+import org.hito.workflow.validation.ExtensionProperties;
 import org.w3c.dom.Element;
 import org.w3c.dom.Node;
 

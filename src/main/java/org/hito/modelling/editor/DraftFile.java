@@ -14,11 +14,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hito.form.FormSchema;
 import org.hito.form.UnsupportedFormSchemaException;
-import org.hito.platform.NotFound;
+import org.hito.platform.problem.NotFound;
 import org.hito.workflow.engine.ShippedModels;
-import org.hito.workflow.region.ModelFiles;
-import org.hito.workflow.region.ProtectedElements;
-import org.hito.workflow.region.TaskAssignment;
+import org.hito.workflow.validation.ModelFiles;
+import org.hito.workflow.validation.ProtectedElements;
+import org.hito.workflow.validation.TaskAssignment;
 import org.w3c.dom.Element;
 
 /**

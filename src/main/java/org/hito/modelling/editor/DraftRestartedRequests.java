@@ -17,10 +17,10 @@ import org.hito.modelling.release.ModelRelease;
 import org.hito.modelling.release.ModelReleases;
 import org.hito.modelling.release.ReleaseStatus;
 import org.hito.platform.Permission;
-import org.hito.platform.StateConflict;
-import org.hito.workflow.region.BlockedRequestTypes;
-import org.hito.workflow.region.ModelFault;
-import org.hito.workflow.region.SendBackCheck;
+import org.hito.platform.problem.StateConflict;
+import org.hito.workflow.validation.BlockedRequestTypes;
+import org.hito.workflow.validation.ModelFault;
+import org.hito.workflow.validation.SendBackCheck;
 import org.springframework.http.HttpStatus;
 
 /**

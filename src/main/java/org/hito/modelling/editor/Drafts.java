@@ -6,10 +6,10 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.hito.modelling.release.ModelRelease;
 import org.hito.modelling.release.ModelReleases;
-import org.hito.platform.NotFound;
-import org.hito.platform.StateConflict;
+import org.hito.platform.problem.NotFound;
+import org.hito.platform.problem.StateConflict;
 import org.hito.workflow.engine.ModelChecks;
-import org.hito.workflow.region.ModelFault;
+import org.hito.workflow.validation.ModelFault;
 import org.springframework.stereotype.Component;
 import org.springframework.ui.Model;
 

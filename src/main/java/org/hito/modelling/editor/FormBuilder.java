@@ -10,7 +10,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hito.form.FieldType;
 import org.hito.form.FormField;
-import org.hito.workflow.region.ModelFiles;
+import org.hito.workflow.validation.ModelFiles;
 import org.springframework.util.StringUtils;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;

@@ -5,7 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
-import org.hito.platform.NotFound;
+import org.hito.platform.problem.NotFound;
 import org.springframework.stereotype.Component;
 
 /** Finds the form-based edits ({@link GuidedChange}) that the model editor can offer for a file. */

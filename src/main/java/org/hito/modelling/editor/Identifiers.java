@@ -5,7 +5,7 @@ import java.util.function.Predicate;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import org.hito.platform.SearchPatterns;
+import org.hito.platform.text.SearchPatterns;
 import org.springframework.util.StringUtils;
 
 /** Derives ids and keys for process elements and forms from the names that users type in the model editor. */

@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.hito.form.FieldType;
-import org.hito.workflow.region.RequestModel;
+import org.hito.workflow.validation.RequestModel;
 import org.springframework.stereotype.Component;
 import org.w3c.dom.Element;
 import tools.jackson.databind.node.ObjectNode;

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
-import org.hito.workflow.region.RequestModel;
+import org.hito.workflow.validation.RequestModel;
 import org.w3c.dom.Element;
 
 /**

@@ -5,8 +5,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.hito.workflow.region.RequestModel;
-import org.hito.workflow.region.WaitRules;
+import org.hito.workflow.validation.RequestModel;
+import org.hito.workflow.validation.WaitRules;
 import org.jspecify.annotations.Nullable;
 import org.w3c.dom.Element;
 

@@ -16,7 +16,7 @@ import org.hito.modelling.release.ModelRelease;
 import org.hito.modelling.release.ModelReleases;
 import org.hito.platform.Verbatim;
 import org.hito.workflow.engine.ShippedModels;
-import org.hito.workflow.region.ProtectedElements;
+import org.hito.workflow.validation.ProtectedElements;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
 import org.springframework.web.bind.annotation.GetMapping;

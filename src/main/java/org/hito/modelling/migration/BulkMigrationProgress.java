@@ -2,7 +2,7 @@ package org.hito.modelling.migration;
 
 import io.swagger.v3.oas.annotations.media.Schema;
 import org.hito.platform.Permission;
-import org.hito.platform.StateConflict;
+import org.hito.platform.problem.StateConflict;
 
 /**
  * How many initiatives of a bulk migration are in each {@link BulkMigrationItem.State state}. All are zero before the first rehearsal

@@ -10,8 +10,8 @@ import org.hito.initiative.Initiative;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.Initiatives;
 import org.hito.initiative.TeamRole;
-import org.hito.platform.NotFound;
 import org.hito.platform.Permission;
+import org.hito.platform.problem.NotFound;
 import org.springframework.stereotype.Component;
 
 /**

@@ -13,7 +13,7 @@ import org.hito.modelling.auditevent.ModellingAuditEvents;
 import org.hito.modelling.release.ModelRelease;
 import org.hito.modelling.release.ModelReleases;
 import org.hito.platform.Permission;
-import org.hito.platform.StateConflict;
+import org.hito.platform.problem.StateConflict;
 import org.hito.workflow.migration.SkippedSteps;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;

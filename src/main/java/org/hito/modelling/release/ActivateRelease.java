@@ -11,7 +11,7 @@ import org.hito.identity.People;
 import org.hito.identity.Role;
 import org.hito.modelling.auditevent.ModellingAuditEvents;
 import org.hito.platform.Permission;
-import org.hito.platform.StateConflict;
+import org.hito.platform.problem.StateConflict;
 import org.hito.workflow.engine.ModelDeployment;
 
 /**

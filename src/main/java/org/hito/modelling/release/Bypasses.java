@@ -3,8 +3,8 @@ package org.hito.modelling.release;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import org.hito.workflow.region.ModelFault;
-import org.hito.workflow.region.ModelFiles;
+import org.hito.workflow.validation.ModelFault;
+import org.hito.workflow.validation.ModelFiles;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 

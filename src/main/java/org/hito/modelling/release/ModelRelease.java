@@ -5,8 +5,8 @@ import java.time.temporal.ChronoUnit;
 import java.util.TreeMap;
 import java.util.UUID;
 import org.hito.platform.Permission;
-import org.hito.platform.StateConflict;
-import org.hito.workflow.region.ModelFault;
+import org.hito.platform.problem.StateConflict;
+import org.hito.workflow.validation.ModelFault;
 import org.jspecify.annotations.Nullable;
 
 /**

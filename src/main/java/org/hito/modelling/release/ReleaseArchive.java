@@ -14,7 +14,7 @@ import java.util.zip.ZipException;
 import java.util.zip.ZipOutputStream;
 import org.apache.commons.compress.archivers.zip.ZipArchiveEntry;
 import org.apache.commons.compress.archivers.zip.ZipFile;
-import org.hito.platform.BadInput;
+import org.hito.platform.problem.BadInput;
 import org.hito.workflow.region.RegionFolder;
 
 /** Reads and writes ZIP archives of model files, in memory. */

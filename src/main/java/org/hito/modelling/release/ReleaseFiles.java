@@ -7,7 +7,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.apache.commons.codec.digest.DigestUtils;
-import org.hito.platform.TooLarge;
+import org.hito.platform.problem.TooLarge;
 import org.hito.workflow.engine.ShippedModels;
 import tools.jackson.databind.json.JsonMapper;
 

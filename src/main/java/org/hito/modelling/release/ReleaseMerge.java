@@ -7,9 +7,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import org.hito.workflow.region.ModelFault;
 import org.hito.workflow.region.RegionFolder;
 import org.hito.workflow.region.TranslationFile;
+import org.hito.workflow.validation.ModelFault;
 
 /**
  * A three-way merge of a draft model release with a release that was activated after the draft was started. Process

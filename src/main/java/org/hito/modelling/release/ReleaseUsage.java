@@ -10,12 +10,12 @@ import java.util.UUID;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.hito.platform.RequestCache;
-import org.hito.platform.Rows;
+import org.hito.platform.sql.Rows;
 import org.hito.workflow.engine.Models;
 import org.hito.workflow.engine.OutdatedDeployments;
 import org.hito.workflow.migration.RunningInstances;
 import org.hito.workflow.migration.RunningInstances.Usage;
-import org.hito.workflow.region.ModelFiles;
+import org.hito.workflow.validation.ModelFiles;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 

@@ -10,9 +10,9 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.hito.platform.BadInput;
-import org.hito.workflow.region.ModelFiles;
+import org.hito.platform.problem.BadInput;
 import org.hito.workflow.region.RegionFolder;
+import org.hito.workflow.validation.ModelFiles;
 import org.springframework.util.StringUtils;
 
 /**

@@ -10,7 +10,7 @@ import org.hito.modelling.release.ModelReleases;
 import org.hito.modelling.release.ReleaseUploads;
 import org.hito.modelling.web.ReleaseViews.ReleaseDetails;
 import org.hito.modelling.web.ReleaseViews.ReleaseSummary;
-import org.hito.platform.PageOf;
+import org.hito.platform.sql.PageOf;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.MediaType;

@@ -20,7 +20,7 @@ import org.hito.finance.contribution.RecordContributionForm;
 import org.hito.finance.contribution.Valuation;
 import org.hito.finance.ledger.Spendings;
 import org.hito.organisation.register.ParticipantRegister;
-import org.hito.platform.NameNormaliser;
+import org.hito.platform.text.NameNormaliser;
 import org.hito.project.register.Projects;
 import org.hito.spreadsheet.mapping.MappedSheet;
 import org.hito.spreadsheet.mapping.Message;

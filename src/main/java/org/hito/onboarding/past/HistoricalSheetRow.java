@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.hito.form.typed.DateRange;
 import org.hito.form.typed.QuantityParser;
-import org.hito.platform.InvalidData;
+import org.hito.platform.problem.InvalidData;
 import org.hito.spreadsheet.mapping.MappedSheet;
 import org.hito.spreadsheet.mapping.Message;
 import org.hito.spreadsheet.table.Cell;

@@ -19,7 +19,7 @@ import org.hito.operation.plan.StrategicAxis;
 import org.hito.operation.plan.YearAction;
 import org.hito.operation.year.planning.ImportedPlans;
 import org.hito.operation.year.planning.ImportedPlans.EarlierPlan;
-import org.hito.platform.web.Amounts;
+import org.hito.platform.i18n.Amounts;
 import org.hito.spreadsheet.mapping.Message;
 import org.springframework.stereotype.Component;
 

@@ -10,7 +10,7 @@ import org.hito.form.FormField;
 import org.hito.form.FormOption;
 import org.hito.form.FormSchema;
 import org.hito.organisation.sheet.Column;
-import org.hito.platform.NameNormaliser;
+import org.hito.platform.text.NameNormaliser;
 import org.hito.spreadsheet.mapping.Message;
 import org.hito.spreadsheet.mapping.Vocabulary;
 import org.springframework.context.MessageSource;

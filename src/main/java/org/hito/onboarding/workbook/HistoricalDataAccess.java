@@ -11,7 +11,7 @@ import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.TeamAccess;
 import org.hito.initiative.TeamRole;
 import org.hito.platform.Permission;
-import org.hito.platform.StateConflict;
+import org.hito.platform.problem.StateConflict;
 import org.hito.project.register.ReleaseCondition;
 import org.springframework.context.annotation.Bean;
 import org.springframework.stereotype.Component;

@@ -12,7 +12,7 @@ import org.hito.form.FormField;
 import org.hito.form.FormOption;
 import org.hito.onboarding.past.HistoricalSheetColumn;
 import org.hito.onboarding.past.PastSheet;
-import org.hito.platform.web.Workbooks;
+import org.hito.platform.download.Workbooks;
 import org.hito.spreadsheet.mapping.Message;
 import org.hito.spreadsheet.table.NamedCurrency;
 import org.hito.workflow.task.command.FormCommands;

@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.hito.platform.NameNormaliser;
+import org.hito.platform.text.NameNormaliser;
 
 /** Recognises the abbreviated name of an organisation, such as "Univ. del Norte" for "Universidad del Norte". */
 final class KnownNames {

@@ -13,7 +13,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.hito.finance.contribution.PledgeMatcher;
 import org.hito.form.typed.DateRange;
-import org.hito.platform.NameNormaliser;
+import org.hito.platform.text.NameNormaliser;
 
 /** Finds the pledges that a workbook names twice, on one sheet or on several. */
 final class RepeatedPledges {

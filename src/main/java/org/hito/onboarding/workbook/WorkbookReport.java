@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.hito.onboarding.past.HistoricalDataProblems;
 import org.hito.onboarding.workbook.WorkbookPreview.Fault;
-import org.hito.platform.ConfirmationRequired;
+import org.hito.platform.problem.ConfirmationRequired;
 import org.hito.spreadsheet.mapping.Answers;
 import org.hito.spreadsheet.mapping.ImportWarning;
 import org.hito.spreadsheet.mapping.Mapping;

@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hito.onboarding.past.HistoricalDataSchema;
 import org.hito.onboarding.past.RowDecisions;
-import org.hito.platform.NameNormaliser;
+import org.hito.platform.text.NameNormaliser;
 import org.hito.results.importing.GroupChoice;
 import org.hito.results.indicator.Indicator;
 import org.hito.spreadsheet.mapping.Message;

@@ -16,7 +16,7 @@ import org.hito.initiative.InitiativeStatus;
 import org.hito.initiative.Initiatives;
 import org.hito.initiative.Phase;
 import org.hito.initiative.page.OverviewFollowUps;
-import org.hito.platform.NotFound;
+import org.hito.platform.problem.NotFound;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.core.annotation.Order;

@@ -14,9 +14,9 @@ import org.hito.command.Target;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
 import org.hito.initiative.Initiatives;
-import org.hito.platform.CommunityCalendar;
-import org.hito.platform.NotFound;
 import org.hito.platform.Permission;
+import org.hito.platform.community.CommunityCalendar;
+import org.hito.platform.problem.NotFound;
 
 /** Lets the current user sign an initiative's members' agreement online, on behalf of a member organisation. */
 @CommandRoute(

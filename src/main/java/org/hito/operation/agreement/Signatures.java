@@ -10,7 +10,7 @@ import org.hito.audit.AuditLog;
 import org.hito.audit.AuditStream;
 import org.hito.identity.People;
 import org.hito.operation.OperationAuditEvents;
-import org.hito.platform.StateConflict;
+import org.hito.platform.problem.StateConflict;
 import org.springframework.stereotype.Component;
 
 /** Adds a signature to the current version of an agreement, and writes the audit entry. */

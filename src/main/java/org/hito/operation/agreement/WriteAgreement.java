@@ -17,7 +17,7 @@ import org.hito.initiative.Initiative;
 import org.hito.initiative.TeamAccess;
 import org.hito.operation.OperationAuditEvents;
 import org.hito.platform.Permission;
-import org.hito.platform.StateConflict;
+import org.hito.platform.problem.StateConflict;
 import org.hito.workflow.task.command.CommandForm;
 import org.hito.workflow.task.command.FormCommand;
 import org.hito.workflow.task.command.FormInput;

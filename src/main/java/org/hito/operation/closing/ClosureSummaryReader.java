@@ -4,7 +4,7 @@ import java.util.Optional;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.closure.ClosureSummaries;
 import org.hito.operation.year.OperatingYearRepository;
-import org.hito.platform.CommunityCalendar;
+import org.hito.platform.community.CommunityCalendar;
 import org.hito.workflow.task.answer.FormEntries;
 import org.springframework.stereotype.Component;
 

@@ -5,7 +5,7 @@ import org.hito.command.CommandRoute;
 import org.hito.command.Redirect;
 import org.hito.command.Target;
 import org.hito.initiative.Initiative;
-import org.hito.platform.CommunityCalendar;
+import org.hito.platform.community.CommunityCalendar;
 import org.hito.register.AddRecord;
 import org.hito.register.Register;
 import org.hito.workflow.task.command.CommandForm;

@@ -1,7 +1,7 @@
 package org.hito.operation.continuity;
 
 import org.hito.identity.community.NumberSetting;
-import org.hito.platform.CommunityProfile;
+import org.hito.platform.community.CommunityProfile;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.core.annotation.Order;
 import org.springframework.stereotype.Component;

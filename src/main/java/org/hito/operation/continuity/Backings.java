@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hito.initiative.Initiative;
 import org.hito.operation.continuity.Backing.Kind;
-import org.hito.platform.CommunityCalendar;
+import org.hito.platform.community.CommunityCalendar;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.JsonNode;
 

@@ -9,7 +9,7 @@ import org.hito.audit.record.RecordType;
 import org.hito.audit.record.Searchable;
 import org.hito.initiative.Initiatives;
 import org.hito.operation.OperationAuditEvents;
-import org.hito.platform.StateConflict;
+import org.hito.platform.problem.StateConflict;
 import org.hito.register.Registers;
 import org.hito.register.RowCorrections;
 import org.springframework.context.annotation.Bean;

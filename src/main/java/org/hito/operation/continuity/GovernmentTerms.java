@@ -8,8 +8,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.hito.platform.BadInput;
-import org.hito.platform.NameNormaliser;
+import org.hito.platform.problem.BadInput;
+import org.hito.platform.text.NameNormaliser;
 
 /**
  * The terms of office of governments, parsed from a setting, which give the date on which each government ends. A term

@@ -3,7 +3,7 @@ package org.hito.operation.continuity;
 import java.util.List;
 import org.hito.identity.community.CommunitySetting;
 import org.hito.identity.community.CommunitySettings;
-import org.hito.platform.BadInput;
+import org.hito.platform.problem.BadInput;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.core.annotation.Order;
 import org.springframework.stereotype.Component;

@@ -14,8 +14,8 @@ import org.hito.command.Target;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.operation.OperationAuditEvents;
-import org.hito.platform.NotFound;
 import org.hito.platform.Permission;
+import org.hito.platform.problem.NotFound;
 
 /** Lets the director record how the initiative will continue after a policy, plan or government that backs it ends. */
 @CommandRoute(

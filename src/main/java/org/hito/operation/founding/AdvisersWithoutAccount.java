@@ -7,7 +7,7 @@ import org.hito.identity.Role;
 import org.hito.identity.account.PersonAdded;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.Initiatives;
-import org.hito.platform.CommunityCalendar;
+import org.hito.platform.community.CommunityCalendar;
 import org.hito.workflow.task.pending.PendingAction;
 import org.hito.workflow.task.pending.PendingActions;
 import org.springframework.context.event.EventListener;

@@ -3,8 +3,8 @@ package org.hito.operation.founding;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.LocalDate;
-import org.hito.platform.CommunityCalendar;
-import org.hito.platform.WorkingDays;
+import org.hito.platform.community.CommunityCalendar;
+import org.hito.platform.community.WorkingDays;
 import org.springframework.stereotype.Component;
 
 /**

@@ -13,7 +13,7 @@ import org.hito.initiative.Initiative;
 import org.hito.initiative.Initiatives;
 import org.hito.initiative.lookup.FirmsOfCluster;
 import org.hito.initiative.lookup.MissingBodiesAndPosts;
-import org.hito.platform.CommunityCalendar;
+import org.hito.platform.community.CommunityCalendar;
 import org.hito.project.register.WorkingGroup;
 import org.hito.project.register.WorkingGroups;
 import org.springframework.stereotype.Component;

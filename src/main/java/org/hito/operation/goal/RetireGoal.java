@@ -3,7 +3,7 @@ package org.hito.operation.goal;
 import org.hito.command.ButtonCommand;
 import org.hito.command.CommandRoute;
 import org.hito.platform.Permission;
-import org.hito.platform.StateConflict;
+import org.hito.platform.problem.StateConflict;
 
 /**
  * Retires a regional goal, so that it is left out of the report and no more work can be linked to it. Its page and its

@@ -16,7 +16,7 @@ import org.hito.audit.record.RecordType;
 import org.hito.audit.record.Searchable;
 import org.hito.initiative.TeamAccess;
 import org.hito.operation.OperationAuditEvents;
-import org.hito.platform.CommunityCalendar;
+import org.hito.platform.community.CommunityCalendar;
 import org.hito.register.Register;
 import org.hito.register.Registers;
 import org.springframework.context.annotation.Bean;

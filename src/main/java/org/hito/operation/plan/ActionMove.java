@@ -8,7 +8,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import org.hito.platform.WorkingDays;
+import org.hito.platform.community.WorkingDays;
 
 /**
  * The rescheduling of one plan action, caused by a changed end date.

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.IntStream;
-import org.hito.platform.WorkingDays;
+import org.hito.platform.community.WorkingDays;
 
 /** Carries a plan's unfinished actions over to the next plan, with a feasible order and dates. */
 public final class PlanCarryOver {

@@ -10,7 +10,7 @@ import org.hito.audit.AuditLog;
 import org.hito.initiative.Initiatives;
 import org.hito.initiative.Phase;
 import org.hito.operation.OperationAuditEvents;
-import org.hito.platform.CommunityCalendar;
+import org.hito.platform.community.CommunityCalendar;
 import org.hito.workflow.engine.Processes;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;

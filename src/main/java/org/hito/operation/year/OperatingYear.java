@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import org.hito.council.rule.Outcome;
-import org.hito.platform.StateConflict;
+import org.hito.platform.problem.StateConflict;
 import org.jspecify.annotations.Nullable;
 
 /**

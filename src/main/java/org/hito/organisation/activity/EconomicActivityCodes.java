@@ -3,8 +3,8 @@ package org.hito.organisation.activity;
 import io.swagger.v3.oas.annotations.media.Schema;
 import java.util.List;
 import java.util.UUID;
-import org.hito.form.activity.ActivityCodes;
 import org.hito.organisation.activity.OrganisationActivity.CiiuRevision;
+import org.hito.platform.colombia.ActivityCodes;
 
 /**
  * The economic activity codes (CIIU, Colombia's ISIC) of an organisation, as stored or as read from a file. Unknown codes

@@ -14,7 +14,7 @@ import org.hito.organisation.activity.OrganisationActivity.CiiuRevision;
 import org.hito.organisation.register.Organisation;
 import org.hito.organisation.register.OrganisationLiveTable;
 import org.hito.organisation.register.Organisations;
-import org.hito.platform.Rows;
+import org.hito.platform.sql.Rows;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 

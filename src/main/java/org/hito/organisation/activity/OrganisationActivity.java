@@ -2,9 +2,9 @@ package org.hito.organisation.activity;
 
 import java.util.List;
 import java.util.UUID;
-import org.hito.form.activity.ActivityClass;
-import org.hito.form.activity.ActivityClasses;
-import org.hito.form.activity.ActivityCodes;
+import org.hito.platform.colombia.ActivityClass;
+import org.hito.platform.colombia.ActivityClasses;
+import org.hito.platform.colombia.ActivityCodes;
 
 /**
  * An organisation's economic activity codes (CIIU, Colombia's ISIC). Unknown codes are empty.

@@ -6,7 +6,7 @@ import java.util.UUID;
 import org.hito.identity.SecretToken;
 import org.hito.platform.ActingUser;
 import org.hito.platform.CurrentUser;
-import org.hito.platform.NotFound;
+import org.hito.platform.problem.NotFound;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;

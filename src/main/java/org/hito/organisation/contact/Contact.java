@@ -3,7 +3,7 @@ package org.hito.organisation.contact;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.UUID;
-import org.hito.platform.DataController;
+import org.hito.platform.community.DataController;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSourceResolvable;
 

@@ -4,7 +4,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.hito.audit.SealedValues;
-import org.hito.platform.PhoneNumbers;
+import org.hito.platform.colombia.PhoneNumbers;
 import org.jspecify.annotations.Nullable;
 
 /** A contact's name, position, mail address and phone number. The address is empty if there is only a number. */

@@ -1,6 +1,6 @@
 package org.hito.organisation.contact;
 
-import org.hito.platform.PhoneNumbers;
+import org.hito.platform.colombia.PhoneNumbers;
 
 /** The SQL expressions that the queries on contacts share. Their arguments are table aliases. */
 final class ContactSql {

@@ -16,10 +16,10 @@ import org.hito.initiative.Team;
 import org.hito.organisation.register.LegacyContacts;
 import org.hito.organisation.register.Organisation;
 import org.hito.organisation.register.Organisations;
-import org.hito.platform.NotAllowed;
-import org.hito.platform.NotFound;
 import org.hito.platform.Permission;
 import org.hito.platform.past.AsOfReader;
+import org.hito.platform.problem.NotAllowed;
+import org.hito.platform.problem.NotFound;
 import org.springframework.stereotype.Component;
 
 /**

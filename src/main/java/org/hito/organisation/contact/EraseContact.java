@@ -13,9 +13,9 @@ import org.hito.identity.Role;
 import org.hito.identity.erasure.Erasure;
 import org.hito.identity.erasure.ErasureReason;
 import org.hito.organisation.OrganisationAuditEvents;
-import org.hito.platform.NotFound;
 import org.hito.platform.Permission;
-import org.hito.platform.StateConflict;
+import org.hito.platform.problem.NotFound;
+import org.hito.platform.problem.StateConflict;
 
 /** Erases a contact's personal data everywhere, for all purposes. The teams that see the contact and administrators may do so. */
 @CommandRoute(

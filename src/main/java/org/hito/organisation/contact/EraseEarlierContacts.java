@@ -11,7 +11,7 @@ import org.hito.organisation.OrganisationAuditEvents;
 import org.hito.organisation.register.LegacyContacts;
 import org.hito.organisation.register.Organisation;
 import org.hito.platform.Permission;
-import org.hito.platform.StateConflict;
+import org.hito.platform.problem.StateConflict;
 
 /**
  * Erases an organisation's legacy contact persons: those entered in forms before Hito recorded data protection consent.

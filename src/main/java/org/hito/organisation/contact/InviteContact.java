@@ -13,9 +13,9 @@ import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.TeamRole;
 import org.hito.organisation.register.Organisation;
 import org.hito.organisation.register.Organisations;
-import org.hito.platform.NotAllowed;
 import org.hito.platform.Permission;
-import org.hito.platform.StateConflict;
+import org.hito.platform.problem.NotAllowed;
+import org.hito.platform.problem.StateConflict;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
 

@@ -14,7 +14,7 @@ import org.hito.identity.People;
 import org.hito.identity.account.AccountDeclined;
 import org.hito.organisation.OrganisationAuditEvents;
 import org.hito.organisation.register.Organisations;
-import org.hito.platform.NameNormaliser;
+import org.hito.platform.text.NameNormaliser;
 import org.springframework.context.event.EventListener;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;

@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.hito.form.FieldError;
-import org.hito.platform.PhoneNumbers;
+import org.hito.platform.colombia.PhoneNumbers;
 import org.hito.workflow.task.command.FormInput;
 import org.hito.workflow.task.form.Answers;
 import org.hito.workflow.task.form.TaskForms;

@@ -7,7 +7,7 @@ import org.hito.command.CommandRoute;
 import org.hito.command.Irreversible;
 import org.hito.organisation.OrganisationAuditEvents;
 import org.hito.platform.Permission;
-import org.hito.platform.StateConflict;
+import org.hito.platform.problem.StateConflict;
 
 /** Records that a contact person has withdrawn their consent. Nobody can see or reach the person afterwards. */
 @CommandRoute(

@@ -2,8 +2,8 @@ package org.hito.organisation.correction;
 
 import org.hito.annulment.Annulments;
 import org.hito.organisation.register.Organisations;
-import org.hito.platform.PageLimit;
 import org.hito.platform.past.TodayOnly;
+import org.hito.platform.sql.PageLimit;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;

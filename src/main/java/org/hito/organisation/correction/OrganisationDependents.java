@@ -10,7 +10,7 @@ import org.hito.audit.record.Aspect.OrganisationColumn;
 import org.hito.audit.record.RecordTypes;
 import org.hito.identity.erasure.RetentionHolds;
 import org.hito.initiative.TeamAccess;
-import org.hito.platform.Rows;
+import org.hito.platform.sql.Rows;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.context.MessageSource;

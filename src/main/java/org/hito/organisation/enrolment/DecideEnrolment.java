@@ -8,7 +8,7 @@ import org.hito.initiative.Initiatives;
 import org.hito.organisation.register.Organisations;
 import org.hito.organisation.register.ParticipantRegister;
 import org.hito.platform.CurrentUser;
-import org.hito.platform.StateConflict;
+import org.hito.platform.problem.StateConflict;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.stereotype.Component;

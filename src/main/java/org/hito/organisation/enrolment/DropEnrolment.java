@@ -15,7 +15,7 @@ import org.hito.initiative.Initiatives;
 import org.hito.initiative.event.InitiativeClosed;
 import org.hito.platform.CurrentUser;
 import org.hito.platform.Permission;
-import org.hito.platform.StateConflict;
+import org.hito.platform.problem.StateConflict;
 import org.hito.workflow.engine.Processes;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.event.EventListener;

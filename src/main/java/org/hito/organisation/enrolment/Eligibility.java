@@ -7,9 +7,9 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
 import org.hito.organisation.register.ChainLink;
-import org.hito.organisation.register.Municipalities;
 import org.hito.organisation.register.Organisation;
-import org.hito.platform.SearchPatterns;
+import org.hito.platform.colombia.Municipalities;
+import org.hito.platform.text.SearchPatterns;
 import org.hito.workflow.engine.Decisions.Evaluation;
 import org.jspecify.annotations.Nullable;
 

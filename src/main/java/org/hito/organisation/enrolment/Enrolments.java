@@ -14,10 +14,10 @@ import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.Initiatives;
 import org.hito.initiative.Team;
 import org.hito.initiative.TeamRole;
-import org.hito.platform.NotAllowed;
-import org.hito.platform.NotFound;
 import org.hito.platform.Permission;
 import org.hito.platform.past.AsOfReader;
+import org.hito.platform.problem.NotAllowed;
+import org.hito.platform.problem.NotFound;
 import org.springframework.stereotype.Component;
 
 /** Reads enrolments, for anyone who sees their initiative. Its director and professional propose firms. */

@@ -2,7 +2,7 @@ package org.hito.organisation.enrolment;
 
 import java.util.List;
 import java.util.Map;
-import org.hito.platform.ProblemException;
+import org.hito.platform.problem.ProblemException;
 import org.springframework.context.MessageSourceResolvable;
 import org.springframework.context.support.DefaultMessageSourceResolvable;
 import org.springframework.http.HttpStatus;

@@ -13,7 +13,7 @@ import org.hito.initiative.Initiatives;
 import org.hito.initiative.TeamRole;
 import org.hito.platform.CurrentUser;
 import org.hito.platform.Permission;
-import org.hito.platform.StateConflict;
+import org.hito.platform.problem.StateConflict;
 
 /** Lets the director keep a firm that joined before eligibility was checked and does not meet the rules. */
 @CommandRoute(

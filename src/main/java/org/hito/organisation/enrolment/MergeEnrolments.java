@@ -8,7 +8,7 @@ import java.util.stream.Stream;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.Initiatives;
 import org.hito.platform.CurrentUser;
-import org.hito.platform.StateConflict;
+import org.hito.platform.problem.StateConflict;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;

@@ -9,9 +9,9 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.hito.organisation.register.Municipalities;
-import org.hito.platform.BadInput;
-import org.hito.platform.NameNormaliser;
+import org.hito.platform.colombia.Municipalities;
+import org.hito.platform.problem.BadInput;
+import org.hito.platform.text.NameNormaliser;
 import org.jspecify.annotations.Nullable;
 import org.springframework.util.function.SingletonSupplier;
 

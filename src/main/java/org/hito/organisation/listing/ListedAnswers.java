@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 import org.hito.organisation.listing.ParticipantList.Row;
 import org.hito.organisation.register.FactsChange;
 import org.hito.organisation.register.OrganisationFacts;
-import org.hito.platform.NameNormaliser;
+import org.hito.platform.text.NameNormaliser;
 import org.hito.workflow.task.answer.FormEntry;
 
 /** All versions of an initiative's lists of participants, seen from one step that has been answered more than once. */

@@ -10,9 +10,9 @@ import org.hito.organisation.merge.ParticipantRemoval;
 import org.hito.organisation.register.FormerNames;
 import org.hito.organisation.register.Organisations;
 import org.hito.organisation.register.ParticipantRegister;
-import org.hito.platform.NameNormaliser;
-import org.hito.platform.PlausibilityWarnings;
-import org.hito.platform.StateConflict;
+import org.hito.platform.problem.PlausibilityWarnings;
+import org.hito.platform.problem.StateConflict;
+import org.hito.platform.text.NameNormaliser;
 import org.hito.workflow.task.answer.FormEntry;
 import org.springframework.stereotype.Component;
 

@@ -8,7 +8,7 @@ import org.apache.commons.text.similarity.LevenshteinDistance;
 import org.hito.command.FormVersion;
 import org.hito.form.RowIds;
 import org.hito.organisation.listing.ParticipantList.Row;
-import org.hito.platform.NameNormaliser;
+import org.hito.platform.text.NameNormaliser;
 
 /**
  * A row whose name has changed between two versions of a step's answers. Positions play no part.

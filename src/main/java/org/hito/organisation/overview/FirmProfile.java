@@ -5,8 +5,8 @@ import java.util.Map;
 import org.hito.organisation.register.OrganisationProfileSource;
 import org.hito.organisation.register.TimelineEntry;
 import org.hito.organisation.register.TimelineKind;
-import org.hito.platform.Cursor;
-import org.hito.platform.PageOf;
+import org.hito.platform.sql.Cursor;
+import org.hito.platform.sql.PageOf;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -18,8 +18,8 @@ import org.hito.organisation.register.OrganisationProfileSource.RelatedOrganisat
 import org.hito.organisation.register.OrganisationProfileSource.Section;
 import org.hito.organisation.register.TimelineEntry;
 import org.hito.organisation.register.TimelineKind;
-import org.hito.platform.CommunityCalendar;
-import org.hito.platform.NameNormaliser;
+import org.hito.platform.community.CommunityCalendar;
+import org.hito.platform.text.NameNormaliser;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;

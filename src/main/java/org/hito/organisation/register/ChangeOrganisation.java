@@ -10,7 +10,7 @@ import org.hito.command.Edit;
 import org.hito.command.Versioned;
 import org.hito.organisation.OrganisationAuditEvents;
 import org.hito.platform.Permission;
-import org.hito.platform.StateConflict;
+import org.hito.platform.problem.StateConflict;
 import org.hito.workflow.task.command.CommandForm;
 import org.hito.workflow.task.command.CommandFormLayout;
 import org.hito.workflow.task.command.FormCommand;

@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import org.hito.platform.colombia.Municipalities;
 import org.jspecify.annotations.Nullable;
 
 /**

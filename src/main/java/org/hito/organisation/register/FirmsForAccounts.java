@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import org.hito.identity.FirmNames;
-import org.hito.platform.TaxId;
+import org.hito.platform.colombia.TaxId;
 import org.springframework.stereotype.Component;
 
 /** Finds organisations by tax id or name when an account is created for a firm. */

@@ -2,7 +2,7 @@ package org.hito.organisation.register;
 
 import java.util.List;
 import java.util.UUID;
-import org.hito.platform.TaxId;
+import org.hito.platform.colombia.TaxId;
 import org.jspecify.annotations.Nullable;
 
 /**

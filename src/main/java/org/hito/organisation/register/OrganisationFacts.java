@@ -1,6 +1,7 @@
 package org.hito.organisation.register;
 
 import java.util.stream.Stream;
+import org.hito.platform.colombia.Municipalities;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 

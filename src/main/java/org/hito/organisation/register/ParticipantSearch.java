@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import org.hito.initiative.InitiativeAccess;
-import org.hito.platform.NameNormaliser;
-import org.hito.platform.SearchPatterns;
+import org.hito.platform.text.NameNormaliser;
+import org.hito.platform.text.SearchPatterns;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 

@@ -3,7 +3,8 @@ package org.hito.organisation.register;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
-import org.hito.platform.TaxId;
+import org.hito.platform.colombia.Municipalities;
+import org.hito.platform.colombia.TaxId;
 import org.jspecify.annotations.Nullable;
 
 /** The form that registers an organisation. */

@@ -6,8 +6,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Collectors;
-import org.hito.platform.NameNormaliser;
-import org.hito.platform.TaxId;
+import org.hito.platform.colombia.TaxId;
+import org.hito.platform.text.NameNormaliser;
 import org.springframework.stereotype.Component;
 
 /**

@@ -1,7 +1,7 @@
 package org.hito.organisation.register;
 
 import java.util.UUID;
-import org.hito.platform.PageOf;
+import org.hito.platform.sql.PageOf;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -3,7 +3,7 @@ package org.hito.organisation.register;
 import java.util.Map;
 import java.util.Optional;
 import org.hito.form.FieldError;
-import org.hito.platform.TaxId;
+import org.hito.platform.colombia.TaxId;
 
 /** Validates that a tax id has the right check digit and belongs to only one organisation. It returns form errors. */
 public final class TaxIdRule {

@@ -16,8 +16,8 @@ import org.hito.command.InputCommand;
 import org.hito.command.Irreversible;
 import org.hito.command.Target;
 import org.hito.organisation.register.Organisations;
-import org.hito.platform.BadInput;
 import org.hito.platform.Permission;
+import org.hito.platform.problem.BadInput;
 import org.jspecify.annotations.Nullable;
 
 /** Corrects registered organisations with the values from an uploaded file. */

@@ -8,8 +8,8 @@ import java.util.Set;
 import java.util.UUID;
 import org.hito.organisation.register.Organisation;
 import org.hito.organisation.register.OrganisationBatches;
-import org.hito.platform.NameNormaliser;
-import org.hito.platform.TaxId;
+import org.hito.platform.colombia.TaxId;
+import org.hito.platform.text.NameNormaliser;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 

@@ -13,8 +13,8 @@ import org.hito.organisation.register.ClusterParticipant;
 import org.hito.organisation.register.OrganisationBatches;
 import org.hito.organisation.register.RegisterActorForm;
 import org.hito.organisation.register.TaxIdRule;
-import org.hito.platform.NameNormaliser;
-import org.hito.platform.TaxId;
+import org.hito.platform.colombia.TaxId;
+import org.hito.platform.text.NameNormaliser;
 import org.jspecify.annotations.Nullable;
 import org.springframework.util.function.SingletonSupplier;
 

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.UUID;
 import org.hito.organisation.activity.EconomicActivityCodes;
 import org.hito.organisation.contact.ContactPerson;
-import org.hito.platform.Rows;
+import org.hito.platform.sql.Rows;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;

@@ -17,7 +17,7 @@ import org.hito.organisation.enrolment.BulkEnrolment;
 import org.hito.organisation.register.Organisation;
 import org.hito.organisation.register.OrganisationBatches;
 import org.hito.organisation.register.RegisterActorForm;
-import org.hito.platform.BadInput;
+import org.hito.platform.problem.BadInput;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 

@@ -3,7 +3,7 @@ package org.hito.organisation.sheet;
 import java.util.List;
 import org.hito.form.FieldError;
 import org.hito.organisation.register.RegisterActorForm;
-import org.hito.platform.TaxId;
+import org.hito.platform.colombia.TaxId;
 import org.jspecify.annotations.Nullable;
 
 /**

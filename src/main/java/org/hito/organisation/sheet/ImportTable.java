@@ -13,7 +13,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import org.hito.form.FieldError;
 import org.hito.organisation.register.RegisterActorForm;
-import org.hito.platform.Rows;
+import org.hito.platform.sql.Rows;
 import org.hito.spreadsheet.mapping.MappingSummary;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;

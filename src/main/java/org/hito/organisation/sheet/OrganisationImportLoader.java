@@ -8,10 +8,10 @@ import org.hito.command.SubjectLoader;
 import org.hito.command.Target;
 import org.hito.identity.People;
 import org.hito.organisation.register.Organisations;
-import org.hito.platform.Cursor;
-import org.hito.platform.NotFound;
-import org.hito.platform.PageOf;
-import org.hito.platform.StateConflict;
+import org.hito.platform.problem.NotFound;
+import org.hito.platform.problem.StateConflict;
+import org.hito.platform.sql.Cursor;
+import org.hito.platform.sql.PageOf;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 

@@ -7,7 +7,7 @@ import java.util.function.Predicate;
 import org.hito.organisation.register.ChainLink;
 import org.hito.organisation.register.Organisation;
 import org.hito.organisation.register.RegisterActorForm;
-import org.hito.platform.NameNormaliser;
+import org.hito.platform.text.NameNormaliser;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -17,7 +17,7 @@ import org.hito.organisation.register.ChainLink;
 import org.hito.organisation.register.FirmSize;
 import org.hito.organisation.register.RegisterActorForm;
 import org.hito.organisation.register.TaxIdRule;
-import org.hito.platform.TaxId;
+import org.hito.platform.colombia.TaxId;
 import org.hito.spreadsheet.table.CellError;
 import org.hito.spreadsheet.table.Sheet;
 import org.jspecify.annotations.Nullable;

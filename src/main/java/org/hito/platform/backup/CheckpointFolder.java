@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.hito.platform.DirectTableAccess;
+import org.hito.platform.sql.DirectTableAccess;
 
 /**
  * Lists, for a backup, the files of the audit log's signed checkpoints and their signing key. It also checks that they

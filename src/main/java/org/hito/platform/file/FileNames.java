@@ -1,7 +1,7 @@
 package org.hito.platform.file;
 
 import java.text.Normalizer;
-import org.hito.platform.BadInput;
+import org.hito.platform.problem.BadInput;
 
 /** Cleans the names of uploaded files. */
 public final class FileNames {

@@ -18,7 +18,7 @@ import java.util.Locale;
 import java.util.Optional;
 import org.apache.commons.compress.archivers.zip.ZipArchiveEntry;
 import org.apache.commons.compress.archivers.zip.ZipFile;
-import org.hito.platform.TooLarge;
+import org.hito.platform.problem.TooLarge;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.io.InputStreamSource;
 

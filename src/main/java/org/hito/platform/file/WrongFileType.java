@@ -1,6 +1,6 @@
 package org.hito.platform.file;
 
-import org.hito.platform.ProblemException;
+import org.hito.platform.problem.ProblemException;
 import org.springframework.http.HttpStatus;
 
 /** Thrown if a file's extension or content is of an unsupported type (HTTP 415). */

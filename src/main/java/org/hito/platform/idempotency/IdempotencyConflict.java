@@ -1,6 +1,6 @@
 package org.hito.platform.idempotency;
 
-import org.hito.platform.ProblemException;
+import org.hito.platform.problem.ProblemException;
 import org.springframework.http.HttpStatus;
 
 /**

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import org.hito.platform.web.ListExport;
+import org.hito.platform.download.ListExport;
 import org.jspecify.annotations.Nullable;
 
 /** One column of a {@link RecordList}. By default it appears on the page and in the export. */

@@ -2,7 +2,7 @@ package org.hito.platform.list;
 
 import java.util.List;
 import java.util.function.Function;
-import org.hito.platform.PageOf;
+import org.hito.platform.sql.PageOf;
 import org.jspecify.annotations.Nullable;
 
 /** A {@link SqlSource} whose pages are converted to another row type. */

@@ -9,10 +9,10 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.hito.platform.BadInput;
 import org.hito.platform.list.ListQuery.Comparison;
 import org.hito.platform.list.ListQuery.Condition;
 import org.hito.platform.list.ListQuery.Sort;
+import org.hito.platform.problem.BadInput;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the order and the filters of a list from the URL, and builds the form that changes them. */

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import org.hito.platform.web.AsOfPaths;
+import org.hito.platform.past.AsOfPaths;
 import org.hito.platform.web.RequestPaths;
 import org.springframework.web.util.UriComponentsBuilder;
 

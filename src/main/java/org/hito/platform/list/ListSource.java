@@ -1,7 +1,7 @@
 package org.hito.platform.list;
 
 import java.util.List;
-import org.hito.platform.PageOf;
+import org.hito.platform.sql.PageOf;
 import org.jspecify.annotations.Nullable;
 
 /** Supplies the rows of a list. The code that creates a source must check that the user may read all of its rows. */

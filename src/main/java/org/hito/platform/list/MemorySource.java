@@ -7,10 +7,10 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.hito.platform.Cursor;
-import org.hito.platform.PageLimit;
-import org.hito.platform.PageOf;
-import org.hito.platform.SearchPatterns;
+import org.hito.platform.sql.Cursor;
+import org.hito.platform.sql.PageLimit;
+import org.hito.platform.sql.PageOf;
+import org.hito.platform.text.SearchPatterns;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.i18n.LocaleContextHolder;
 

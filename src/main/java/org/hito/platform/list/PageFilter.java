@@ -2,7 +2,7 @@ package org.hito.platform.list;
 
 import java.util.List;
 import java.util.stream.Stream;
-import org.hito.platform.web.ListExport;
+import org.hito.platform.download.ListExport;
 
 /**
  * A field of a list's filter form. Columns create their own; a handler adds one for a parameter that it applies itself.

@@ -3,8 +3,8 @@ package org.hito.platform.list;
 import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
-import org.hito.platform.PageLimit;
-import org.hito.platform.PageOf;
+import org.hito.platform.sql.PageLimit;
+import org.hito.platform.sql.PageOf;
 import org.jspecify.annotations.Nullable;
 import org.springframework.util.function.SingletonSupplier;
 

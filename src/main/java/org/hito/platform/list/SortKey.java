@@ -7,7 +7,7 @@ import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.stream.Collectors;
-import org.hito.platform.Cursor;
+import org.hito.platform.sql.Cursor;
 
 /** An SQL expression that is never null, by which a {@link SqlSource} orders and pages its rows. */
 public final class SortKey {

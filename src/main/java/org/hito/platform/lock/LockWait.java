@@ -6,8 +6,7 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.stream.Stream;
-import org.hito.platform.Busy;
-import org.hito.platform.WaitLimit;
+import org.hito.platform.problem.Busy;
 import org.jspecify.annotations.Nullable;
 
 /** The waiting of one transaction between its attempts. It holds no connection, and a place in at most one queue. */

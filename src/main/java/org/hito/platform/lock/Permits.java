@@ -3,8 +3,7 @@ package org.hito.platform.lock;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
-import org.hito.platform.Busy;
-import org.hito.platform.WaitLimit;
+import org.hito.platform.problem.Busy;
 
 /** Bounds simultaneous work. Threads get their permits in order of arrival. */
 public final class Permits {

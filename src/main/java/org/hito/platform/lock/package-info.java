@@ -1,4 +1,4 @@
-/** Lets changes to one initiative take turns, and lets requests wait without holding a database connection. See ADR 23. */
+/** Lets work take turns: changes to one initiative, heavy reads, and whatever needs much memory. See ADR 23. */
 @NullMarked
 package org.hito.platform.lock;
 

@@ -14,8 +14,8 @@ import io.swagger.v3.oas.models.parameters.QueryParameter;
 import io.swagger.v3.oas.models.responses.ApiResponse;
 import java.util.List;
 import java.util.Set;
-import org.hito.platform.ApiWarning;
-import org.hito.platform.ConfirmationRequired;
+import org.hito.platform.problem.ApiWarning;
+import org.hito.platform.problem.ConfirmationRequired;
 import org.springdoc.core.customizers.GlobalOpenApiCustomizer;
 import org.springframework.stereotype.Component;
 

@@ -1,4 +1,4 @@
-/** Makes the OpenAPI document exact: required and nullable fields, and the content types of files. */
+/** Builds the OpenAPI document: its tags, standard errors and examples, and exact schemas. */
 @NullMarked
 package org.hito.platform.openapi;
 

@@ -9,9 +9,8 @@ import java.time.OffsetDateTime;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
-import org.hito.platform.BadInput;
-import org.hito.platform.CommunityCalendar;
-import org.hito.platform.web.AsOfPaths;
+import org.hito.platform.community.CommunityCalendar;
+import org.hito.platform.problem.BadInput;
 import org.springframework.stereotype.Component;
 
 /** Parses a request's {@code ?at=} parameter: a date, meaning the end of that day, or a timestamp. */

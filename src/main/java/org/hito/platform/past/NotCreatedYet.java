@@ -2,7 +2,7 @@ package org.hito.platform.past;
 
 import java.time.LocalDate;
 import java.util.Map;
-import org.hito.platform.NotFound;
+import org.hito.platform.problem.NotFound;
 
 /** Thrown if a record that the user may see today did not exist yet on the requested as-of date. */
 final class NotCreatedYet extends NotFound {

@@ -11,7 +11,6 @@ import java.io.IOException;
 import javax.imageio.ImageIO;
 import javax.imageio.stream.ImageOutputStream;
 import javax.imageio.stream.MemoryCacheImageOutputStream;
-import org.hito.platform.SharedRenderings;
 
 /** Writes a drawing as a PNG on white. The same drawing gives the same bytes, and no system font is needed. */
 public final class DrawingPng {

@@ -10,7 +10,7 @@ import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 import java.util.Objects;
-import org.hito.platform.TooLarge;
+import org.hito.platform.problem.TooLarge;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.http.MediaType;
@@ -23,7 +23,7 @@ import org.springframework.util.unit.DataSize;
  * into the audit log.
  */
 @Component
-class BodyLimit {
+public class BodyLimit {
 
     private final long bytes;
 
@@ -31,7 +31,7 @@ class BodyLimit {
         this.bytes = limit.toBytes();
     }
 
-    HttpServletRequest apply(HttpServletRequest request) {
+    public HttpServletRequest apply(HttpServletRequest request) {
         String type = Objects.requireNonNullElse(request.getContentType(), "").toLowerCase(Locale.ROOT);
         if (type.startsWith("multipart/")) {
             return request;

@@ -6,7 +6,7 @@ import io.github.bucket4j.Bucket;
 import io.github.bucket4j.ConsumptionProbe;
 import io.github.bucket4j.TimeMeter;
 import java.time.Duration;
-import org.hito.platform.TooManyRequests;
+import org.hito.platform.problem.TooManyRequests;
 
 /** One token bucket per caller: the whole allowance may be used at once, and it refills evenly over the period. */
 final class RateLimit {

@@ -9,6 +9,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
 import org.hito.platform.CurrentUser;
+import org.hito.platform.download.ExpensiveExport;
+import org.hito.platform.download.ListExport;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.stereotype.Component;
 import org.springframework.web.method.HandlerMethod;

@@ -2,8 +2,8 @@ package org.hito.platform.web;
 
 import java.lang.reflect.RecordComponent;
 import java.util.List;
-import org.hito.platform.ApiWarning;
-import org.hito.platform.PlausibilityWarnings;
+import org.hito.platform.problem.ApiWarning;
+import org.hito.platform.problem.PlausibilityWarnings;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.MethodParameter;
 import org.springframework.core.ResolvableType;

@@ -3,7 +3,7 @@ package org.hito.platform.web;
 import java.lang.reflect.Type;
 import java.util.ArrayList;
 import java.util.List;
-import org.hito.platform.UnknownFields;
+import org.hito.platform.problem.UnknownFields;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.jackson.autoconfigure.JsonMapperBuilderCustomizer;
 import org.springframework.context.MessageSource;

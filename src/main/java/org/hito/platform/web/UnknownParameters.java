@@ -6,8 +6,10 @@ import jakarta.servlet.http.HttpServletResponse;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
-import org.hito.platform.BadInput;
-import org.hito.platform.ConfirmationRequired;
+import org.hito.platform.download.Csv;
+import org.hito.platform.past.AsOfPaths;
+import org.hito.platform.problem.BadInput;
+import org.hito.platform.problem.ConfirmationRequired;
 import org.springframework.stereotype.Component;
 import org.springframework.util.StringUtils;
 import org.springframework.web.method.HandlerMethod;
@@ -60,7 +62,7 @@ class UnknownParameters implements HandlerInterceptor, WebMvcConfigurer {
         throw new BadInput("problem.parameters-unknown", String.join(", ", unknown), String.join(", ", known));
     }
 
-    /** The handler's own parameters, and those that {@link Languages}, {@link AsOfPaths} and {@link Csv} read for it. */
+    /** The handler's own parameters, and those that {@code Languages}, {@link AsOfPaths} and {@link Csv} read for it. */
     static Set<String> known(String method, String route, HandlerMethod handler) {
         Set<String> known = new TreeSet<>(HandlerParameters.declaredBy(handler));
         known.add("lang");

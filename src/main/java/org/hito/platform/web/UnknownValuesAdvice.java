@@ -1,6 +1,6 @@
 package org.hito.platform.web;
 
-import org.hito.platform.StoredEnum;
+import org.hito.platform.sql.StoredEnum;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.MethodParameter;
 import org.springframework.core.annotation.Order;

@@ -3,7 +3,7 @@ package org.hito.platform.web;
 import jakarta.servlet.MultipartConfigElement;
 import java.math.BigDecimal;
 import org.hito.platform.CurrentUser;
-import org.hito.platform.TooLarge;
+import org.hito.platform.problem.TooLarge;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.servlet.autoconfigure.MultipartProperties;
@@ -53,7 +53,7 @@ public class UploadLimits extends MultipartConfigElement {
     }
 
     /** Whether an exceeded limit was that of a large upload's file or request. */
-    boolean isLargeLimit(long bytes) {
+    public boolean isLargeLimit(long bytes) {
         return bytes == largeFile || bytes == largeFile + ENVELOPE;
     }
 

@@ -14,7 +14,7 @@ public final class UserLogContext {
         MDC.put(KEY, username);
     }
 
-    static void clear() {
+    public static void clear() {
         MDC.remove(KEY);
     }
 }

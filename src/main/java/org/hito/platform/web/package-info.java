@@ -1,7 +1,5 @@
-/**
- * The web infrastructure that all pages share: the layout, static assets, languages, light and dark themes, and the top bar.
- * Pages use it through {@code templates/layout.html} and {@code templates/fragments}; {@code src/docs/developing/pages.md}
- * shows how.
- */
-@org.jspecify.annotations.NullMarked
+/** Reads, checks and limits every HTTP request before a controller gets it. */
+@NullMarked
 package org.hito.platform.web;
+
+import org.jspecify.annotations.NullMarked;

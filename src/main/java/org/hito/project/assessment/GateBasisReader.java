@@ -10,7 +10,7 @@ import org.hito.finance.contribution.Contribution;
 import org.hito.finance.contribution.Contributions;
 import org.hito.finance.ledger.ProjectExpenses;
 import org.hito.finance.ledger.Spendings;
-import org.hito.platform.CommunityCalendar;
+import org.hito.platform.community.CommunityCalendar;
 import org.hito.project.register.Project;
 import org.springframework.stereotype.Component;
 

@@ -2,7 +2,7 @@ package org.hito.project.decision;
 
 import java.util.List;
 import java.util.Optional;
-import org.hito.platform.NotFound;
+import org.hito.platform.problem.NotFound;
 import org.hito.project.assessment.Assessment;
 import org.hito.project.assessment.Assessments;
 import org.hito.project.assessment.GateBasis;

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.hito.platform.web.Amounts;
+import org.hito.platform.i18n.Amounts;
 import org.hito.project.assessment.Assessment;
 import org.hito.project.assessment.GateFacts;
 import org.hito.project.assessment.GateWarning;

@@ -3,7 +3,7 @@ package org.hito.project.document;
 import java.time.Instant;
 import java.util.UUID;
 import org.apache.commons.codec.digest.DigestUtils;
-import org.hito.platform.CanonicalJson;
+import org.hito.platform.text.CanonicalJson;
 import org.hito.project.register.Project;
 import org.hito.project.register.ProjectSheet;
 import org.jspecify.annotations.Nullable;

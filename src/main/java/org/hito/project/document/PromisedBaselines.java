@@ -1,7 +1,7 @@
 package org.hito.project.document;
 
 import java.util.List;
-import org.hito.platform.CommunityCalendar;
+import org.hito.platform.community.CommunityCalendar;
 import org.hito.project.register.Project;
 import org.hito.results.start.NamedIndicator;
 import org.hito.results.start.StartingPoint;

@@ -10,7 +10,7 @@ import org.hito.council.advisory.AskAdvisers;
 import org.hito.council.body.Bodies;
 import org.hito.council.item.ItemDocument;
 import org.hito.initiative.Initiative;
-import org.hito.platform.WorkingDays;
+import org.hito.platform.community.WorkingDays;
 import org.hito.project.document.ProjectSheetContent;
 import org.hito.project.document.ProjectSheetDraft;
 import org.hito.project.document.ProjectSheetText;

@@ -10,7 +10,7 @@ import org.hito.council.item.Question;
 import org.hito.council.round.matter.OpenItem;
 import org.hito.initiative.Initiative;
 import org.hito.organisation.register.ActorKind;
-import org.hito.platform.StateConflict;
+import org.hito.platform.problem.StateConflict;
 import org.hito.project.ProjectAuditEvents;
 import org.hito.project.document.ProjectSheetContent;
 import org.hito.project.document.ProjectSheetDraft;

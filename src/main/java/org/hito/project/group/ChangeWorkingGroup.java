@@ -15,7 +15,7 @@ import org.hito.council.round.roll.VotersOnProject;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
 import org.hito.platform.Permission;
-import org.hito.platform.StateConflict;
+import org.hito.platform.problem.StateConflict;
 import org.hito.project.ProjectAuditEvents;
 import org.hito.project.register.Project;
 import org.hito.project.register.ProjectAccess;

@@ -3,7 +3,7 @@ package org.hito.project.money;
 import java.util.ArrayList;
 import java.util.List;
 import org.hito.form.FieldError;
-import org.hito.platform.CommunityCalendar;
+import org.hito.platform.community.CommunityCalendar;
 import org.hito.project.register.Project;
 import org.hito.workflow.task.form.Answers;
 import org.springframework.stereotype.Component;

@@ -1,6 +1,6 @@
 package org.hito.project.money;
 
-import org.hito.platform.ProblemException;
+import org.hito.platform.problem.ProblemException;
 import org.hito.project.register.Project;
 import org.springframework.http.HttpStatus;
 

@@ -5,7 +5,7 @@ import java.util.stream.Collectors;
 import org.hito.finance.contribution.Contribution;
 import org.hito.finance.contribution.ContributionBalances;
 import org.hito.finance.contribution.Contributions;
-import org.hito.platform.web.Amounts;
+import org.hito.platform.i18n.Amounts;
 import org.hito.project.register.Project;
 import org.hito.workflow.teamwork.DirectorTodos;
 import org.springframework.context.MessageSource;

@@ -2,7 +2,7 @@ package org.hito.project.money;
 
 import java.math.BigDecimal;
 import java.util.Map;
-import org.hito.platform.ProblemException;
+import org.hito.platform.problem.ProblemException;
 import org.springframework.http.HttpStatus;
 
 /** Thrown when an expense exceeds the part of a project's budget that has been released. It reports the amount left. */

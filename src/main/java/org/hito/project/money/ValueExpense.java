@@ -14,7 +14,7 @@ import org.hito.finance.ledger.MoneyEntryWarnings;
 import org.hito.finance.ledger.PesoValues;
 import org.hito.initiative.TeamAccess;
 import org.hito.platform.Permission;
-import org.hito.platform.StateConflict;
+import org.hito.platform.problem.StateConflict;
 import org.hito.project.register.Project;
 import org.hito.project.register.Projects;
 import org.hito.workflow.task.command.CommandForm;

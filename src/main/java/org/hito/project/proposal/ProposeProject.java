@@ -4,7 +4,7 @@ import java.util.Map;
 import java.util.UUID;
 import org.hito.audit.AuditLog;
 import org.hito.platform.CurrentUser;
-import org.hito.platform.StateConflict;
+import org.hito.platform.problem.StateConflict;
 import org.hito.project.ProjectAuditEvents;
 import org.hito.project.register.Project;
 import org.hito.project.register.ProjectAnswers;

@@ -18,8 +18,8 @@ import org.hito.council.body.Seat;
 import org.hito.identity.PersonView;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.Initiatives;
-import org.hito.platform.NotAllowed;
 import org.hito.platform.Permission;
+import org.hito.platform.problem.NotAllowed;
 import org.hito.workflow.task.pending.InAppNotifications;
 import org.springframework.stereotype.Component;
 

@@ -3,8 +3,8 @@ package org.hito.project.register;
 import java.util.List;
 import java.util.UUID;
 import org.hito.initiative.lookup.InitiativeProjects;
-import org.hito.platform.PageLimit;
-import org.hito.platform.PageOf;
+import org.hito.platform.sql.PageLimit;
+import org.hito.platform.sql.PageOf;
 import org.springframework.stereotype.Component;
 
 /** Implements {@link InitiativeProjects}, so that other modules can look up projects without depending on the project module. */

@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.hito.platform.Permission;
-import org.hito.platform.StateConflict;
+import org.hito.platform.problem.StateConflict;
 import org.hito.project.register.BudgetPart.Purpose;
 import org.hito.project.register.Deliverable.Progress;
 import org.hito.project.register.ExpectedResult.Measured;

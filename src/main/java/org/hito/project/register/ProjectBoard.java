@@ -1,7 +1,7 @@
 package org.hito.project.register;
 
 import java.util.List;
-import org.hito.platform.PageOf;
+import org.hito.platform.sql.PageOf;
 import org.springframework.stereotype.Component;
 
 /** Builds the board of the projects that the current user may see, with one column per stage. */

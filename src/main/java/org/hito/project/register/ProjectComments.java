@@ -2,7 +2,7 @@ package org.hito.project.register;
 
 import java.util.Optional;
 import java.util.UUID;
-import org.hito.platform.Rows;
+import org.hito.platform.sql.Rows;
 import org.hito.workflow.teamwork.CommentSubject;
 import org.hito.workflow.teamwork.Commentable;
 import org.springframework.jdbc.core.simple.JdbcClient;

@@ -2,7 +2,7 @@ package org.hito.project.register;
 
 import java.time.Instant;
 import java.time.LocalDate;
-import org.hito.platform.StateConflict;
+import org.hito.platform.problem.StateConflict;
 import org.hito.project.register.BudgetPart.Purpose;
 import org.jspecify.annotations.Nullable;
 

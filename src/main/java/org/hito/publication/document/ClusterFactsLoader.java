@@ -18,7 +18,7 @@ import org.hito.initiative.MilestoneStatus;
 import org.hito.initiative.Phase;
 import org.hito.operation.year.query.ApprovedPlan;
 import org.hito.operation.year.query.PlanInForce;
-import org.hito.platform.CommunityCalendar;
+import org.hito.platform.community.CommunityCalendar;
 import org.hito.publication.page.PublicMetricsCalculator;
 import org.hito.publication.version.PageVersion;
 import org.hito.publication.version.PageVersions;

@@ -11,8 +11,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import org.hito.platform.i18n.LargeAmountFormatter;
 import org.hito.platform.print.Block;
-import org.hito.platform.web.LargeAmountFormatter;
 import org.springframework.context.MessageSource;
 
 /** Writes the document's own words, and its numbers and dates as people say them. */

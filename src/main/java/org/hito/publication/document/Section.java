@@ -4,8 +4,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.hito.platform.WordSymbols;
 import org.hito.platform.print.Block;
+import org.hito.platform.print.WordSymbols;
 import org.jspecify.annotations.Nullable;
 
 /** Collects the blocks below one heading of the document. Whatever is empty is left out, and so is its label. */

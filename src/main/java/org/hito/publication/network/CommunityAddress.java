@@ -3,7 +3,7 @@ package org.hito.publication.network;
 import java.net.URI;
 import java.util.Locale;
 import java.util.Set;
-import org.hito.platform.BadInput;
+import org.hito.platform.problem.BadInput;
 import org.jspecify.annotations.Nullable;
 
 /** Normalises the address that an administrator enters for another community. */

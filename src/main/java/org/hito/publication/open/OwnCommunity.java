@@ -1,8 +1,8 @@
 package org.hito.publication.open;
 
 import java.util.Objects;
-import org.hito.platform.CommunityCalendar;
-import org.hito.platform.CommunityProfile;
+import org.hito.platform.community.CommunityCalendar;
+import org.hito.platform.community.CommunityProfile;
 import org.hito.publication.open.PublicCommunity.Ended;
 import org.hito.publication.open.PublicCommunity.PublicInitiative;
 import org.hito.publication.version.PageVersion;

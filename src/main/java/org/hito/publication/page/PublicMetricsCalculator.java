@@ -15,7 +15,7 @@ import org.hito.operation.year.OperatingYear;
 import org.hito.operation.year.query.VisibleYears;
 import org.hito.organisation.register.ParticipantCount;
 import org.hito.organisation.register.ParticipantRegister;
-import org.hito.platform.CommunityCalendar;
+import org.hito.platform.community.CommunityCalendar;
 import org.hito.project.register.Project;
 import org.hito.project.register.ProjectStage;
 import org.hito.project.register.ProjectStatus;

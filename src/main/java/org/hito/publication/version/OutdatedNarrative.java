@@ -3,7 +3,7 @@ package org.hito.publication.version;
 import java.util.List;
 import java.util.Locale;
 import org.hito.creation.revision.StrategyRevised;
-import org.hito.platform.NameNormaliser;
+import org.hito.platform.text.NameNormaliser;
 import org.hito.publication.page.PublicPage;
 import org.hito.workflow.teamwork.DirectorTodos;
 import org.springframework.context.MessageSource;

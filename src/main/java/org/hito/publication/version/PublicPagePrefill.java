@@ -6,7 +6,7 @@ import java.util.UUID;
 import org.hito.initiative.Initiative;
 import org.hito.operation.year.OperatingYear;
 import org.hito.operation.year.query.VisibleYears;
-import org.hito.platform.Excerpts;
+import org.hito.platform.text.Excerpts;
 import org.hito.workflow.prefill.AnswersInForce;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;

@@ -18,7 +18,7 @@ import org.hito.initiative.event.InitiativeWithdrawn;
 import org.hito.initiative.event.InitiativeWoundUp;
 import org.hito.platform.CurrentUser;
 import org.hito.platform.Permission;
-import org.hito.platform.StateConflict;
+import org.hito.platform.problem.StateConflict;
 import org.hito.workflow.engine.Processes;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.event.EventListener;

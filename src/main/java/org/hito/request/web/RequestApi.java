@@ -2,9 +2,9 @@ package org.hito.request.web;
 
 import io.swagger.v3.oas.annotations.Operation;
 import org.hito.platform.Ids;
-import org.hito.platform.PageLimit;
-import org.hito.platform.PageOf;
 import org.hito.platform.past.Timeless;
+import org.hito.platform.sql.PageLimit;
+import org.hito.platform.sql.PageOf;
 import org.hito.request.RequestTypes;
 import org.hito.request.RequestViews;
 import org.hito.request.Requests;

@@ -3,7 +3,7 @@ package org.hito.request.web;
 import java.util.Map;
 import org.hito.history.LiveDiagram;
 import org.hito.history.diagram.Lifecycle;
-import org.hito.platform.NotFound;
+import org.hito.platform.problem.NotFound;
 import org.hito.request.Request;
 import org.hito.request.Requests;
 import org.jspecify.annotations.Nullable;

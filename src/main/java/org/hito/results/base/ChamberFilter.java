@@ -7,8 +7,8 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.hito.platform.BadInput;
-import org.hito.platform.NameNormaliser;
+import org.hito.platform.problem.BadInput;
+import org.hito.platform.text.NameNormaliser;
 
 /**
  * Matches the chambers of commerce selected for a cluster with those in a mercantile register extract, which uses short

@@ -3,10 +3,10 @@ package org.hito.results.base;
 import java.util.List;
 import java.util.UUID;
 import java.util.stream.Stream;
-import org.hito.form.activity.ActivityClass;
-import org.hito.form.activity.ActivityClasses;
-import org.hito.form.activity.ActivityCodes;
-import org.hito.platform.NameNormaliser;
+import org.hito.platform.colombia.ActivityClass;
+import org.hito.platform.colombia.ActivityClasses;
+import org.hito.platform.colombia.ActivityCodes;
+import org.hito.platform.text.NameNormaliser;
 
 /**
  * The industry codes and chambers that select a cluster's firms from the mercantile register.

@@ -3,8 +3,8 @@ package org.hito.results.base;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.hito.form.activity.ActivityCodes;
-import org.hito.platform.TaxIdColumn;
+import org.hito.platform.colombia.ActivityCodes;
+import org.hito.platform.colombia.TaxIdColumn;
 
 /** The columns of a mercantile register extract that are needed to count a cluster's firms. */
 enum ExtractColumn {

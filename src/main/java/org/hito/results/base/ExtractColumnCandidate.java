@@ -2,8 +2,8 @@ package org.hito.results.base;
 
 import java.util.LinkedHashMap;
 import java.util.Map;
-import org.hito.form.activity.ActivityCodes;
-import org.hito.platform.TaxIdColumn;
+import org.hito.platform.colombia.ActivityCodes;
+import org.hito.platform.colombia.TaxIdColumn;
 import org.hito.spreadsheet.table.Sheet;
 import org.jspecify.annotations.Nullable;
 

@@ -11,12 +11,12 @@ import java.util.function.Consumer;
 import java.util.function.IntPredicate;
 import java.util.function.LongPredicate;
 import java.util.stream.IntStream;
-import org.hito.form.activity.ActivityClasses;
-import org.hito.form.activity.ActivityCodes;
-import org.hito.platform.BadInput;
-import org.hito.platform.NameNormaliser;
-import org.hito.platform.TaxId;
-import org.hito.platform.TooLarge;
+import org.hito.platform.colombia.ActivityClasses;
+import org.hito.platform.colombia.ActivityCodes;
+import org.hito.platform.colombia.TaxId;
+import org.hito.platform.problem.BadInput;
+import org.hito.platform.problem.TooLarge;
+import org.hito.platform.text.NameNormaliser;
 import org.jspecify.annotations.Nullable;
 
 /**

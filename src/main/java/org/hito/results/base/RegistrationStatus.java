@@ -2,7 +2,7 @@ package org.hito.results.base;
 
 import java.util.Optional;
 import java.util.regex.Pattern;
-import org.hito.platform.NameNormaliser;
+import org.hito.platform.text.NameNormaliser;
 
 /** The meaning of a firm's status in the mercantile register, which decides whether the firm is counted. */
 enum RegistrationStatus {

@@ -11,7 +11,7 @@ import org.hito.council.item.MessageLineTemplates;
 import org.hito.council.item.Question;
 import org.hito.council.item.TitleTemplates;
 import org.hito.initiative.Initiatives;
-import org.hito.platform.StateConflict;
+import org.hito.platform.problem.StateConflict;
 import org.hito.results.indicator.Indicator;
 import org.hito.results.indicator.Target;
 import org.hito.results.measurement.Measurements;

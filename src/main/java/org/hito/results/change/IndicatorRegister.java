@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import org.hito.form.FieldError;
 import org.hito.initiative.TeamAccess;
-import org.hito.platform.NameNormaliser;
+import org.hito.platform.text.NameNormaliser;
 import org.hito.register.Registers;
 import org.hito.register.RowCorrections;
 import org.hito.register.StoredRow;

@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
 import org.hito.organisation.enrolment.Enrolment;
 import org.hito.organisation.enrolment.EnrolmentStatus;
 import org.hito.organisation.enrolment.Enrolments;
-import org.hito.platform.CommunityCalendar;
+import org.hito.platform.community.CommunityCalendar;
 import org.hito.results.indicator.Indicator;
 import org.hito.results.indicator.Indicators;
 import org.hito.results.measurement.FirmValue;

@@ -6,8 +6,8 @@ import java.util.Map;
 import java.util.Optional;
 import org.hito.organisation.register.Organisation;
 import org.hito.organisation.register.OrganisationBatches;
-import org.hito.platform.NameNormaliser;
-import org.hito.platform.TaxId;
+import org.hito.platform.colombia.TaxId;
+import org.hito.platform.text.NameNormaliser;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -7,7 +7,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.hito.platform.NameNormaliser;
+import org.hito.platform.text.NameNormaliser;
 import org.hito.results.indicator.Indicator;
 
 /** Looks up an initiative's indicators by the names used in an uploaded file or an API call. */

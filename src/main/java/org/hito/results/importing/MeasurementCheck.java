@@ -14,7 +14,7 @@ import org.hito.form.FieldError;
 import org.hito.organisation.register.ActorKind;
 import org.hito.organisation.register.Organisation;
 import org.hito.organisation.register.OrganisationBatches;
-import org.hito.platform.NameNormaliser;
+import org.hito.platform.text.NameNormaliser;
 import org.hito.results.indicator.Indicator;
 import org.hito.results.measurement.Measurement;
 import org.hito.results.measurement.Measurements;

@@ -8,7 +8,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.hito.platform.NameNormaliser;
+import org.hito.platform.text.NameNormaliser;
 import org.hito.spreadsheet.mapping.Vocabulary;
 import org.hito.spreadsheet.table.Cell;
 import org.hito.spreadsheet.value.DateColumn;

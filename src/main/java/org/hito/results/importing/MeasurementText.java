@@ -9,7 +9,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hito.form.typed.DecimalSign;
-import org.hito.platform.web.Csv;
+import org.hito.platform.download.Csv;
 import org.hito.results.indicator.Indicator;
 import org.hito.spreadsheet.mapping.Answers;
 import org.hito.spreadsheet.mapping.MappedSheet;

@@ -21,7 +21,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.hito.platform.TooLarge;
+import org.hito.platform.problem.TooLarge;
 import org.hito.spreadsheet.mapping.ImportField;
 import org.hito.spreadsheet.mapping.MappedSheet;
 import org.hito.spreadsheet.mapping.NotationQuestions;

@@ -1,7 +1,7 @@
 package org.hito.results.indicator;
 
 import java.util.UUID;
-import org.hito.platform.CommunityCalendar;
+import org.hito.platform.community.CommunityCalendar;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 

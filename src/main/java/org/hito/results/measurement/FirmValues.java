@@ -8,7 +8,7 @@ import java.util.UUID;
 import org.hito.annulment.batch.ImportItem;
 import org.hito.annulment.batch.ImportReversal;
 import org.hito.annulment.batch.KeptReason;
-import org.hito.platform.Rows;
+import org.hito.platform.sql.Rows;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 

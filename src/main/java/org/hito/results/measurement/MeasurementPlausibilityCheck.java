@@ -4,7 +4,7 @@ import java.math.BigDecimal;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.UUID;
-import org.hito.platform.PlausibilityWarnings;
+import org.hito.platform.problem.PlausibilityWarnings;
 import org.hito.results.indicator.Indicator;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;

@@ -9,7 +9,7 @@ import org.hito.audit.record.LiveColumn.Type;
 import org.hito.audit.record.LiveTable;
 import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
-import org.hito.platform.CommunityCalendar;
+import org.hito.platform.community.CommunityCalendar;
 import org.hito.results.indicator.Target;
 import org.springframework.stereotype.Component;
 

@@ -3,7 +3,7 @@ package org.hito.spreadsheet.file;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.regex.Pattern;
-import org.hito.platform.InvisibleCharacters;
+import org.hito.platform.text.InvisibleCharacters;
 
 /** Cleans a cell's text of artefacts from copying and from wrong encodings. */
 final class CellCleaner {

@@ -16,8 +16,8 @@ import java.util.Optional;
 import java.util.function.IntUnaryOperator;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
-import org.hito.platform.BadInput;
 import org.hito.platform.file.TextEncoding;
+import org.hito.platform.problem.BadInput;
 
 /**
  * Detects the character encoding of a whole CSV file and decodes it. UTF-8 and UTF-16 are recognised directly. Of the

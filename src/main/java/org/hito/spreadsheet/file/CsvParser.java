@@ -5,9 +5,9 @@ import java.io.Reader;
 import java.nio.CharBuffer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.hito.platform.BadInput;
-import org.hito.platform.TooLarge;
-import org.hito.platform.web.Csv;
+import org.hito.platform.download.Csv;
+import org.hito.platform.problem.BadInput;
+import org.hito.platform.problem.TooLarge;
 
 /** Reads separated values (RFC 4180). It accepts stray quotes within a cell, but rejects a quote that swallows other cells. */
 final class CsvParser {

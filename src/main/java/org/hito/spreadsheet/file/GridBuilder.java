@@ -16,7 +16,7 @@ import java.util.TreeSet;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.poi.ss.util.CellRangeAddress;
-import org.hito.platform.TooLarge;
+import org.hito.platform.problem.TooLarge;
 import org.hito.spreadsheet.table.Cell;
 import org.hito.spreadsheet.table.Grid;
 import org.hito.spreadsheet.table.IgnoredPart;

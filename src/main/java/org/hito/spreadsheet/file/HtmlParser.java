@@ -10,7 +10,7 @@ import org.attoparser.ParseException;
 import org.attoparser.config.ParseConfiguration;
 import org.attoparser.simple.AbstractSimpleMarkupHandler;
 import org.attoparser.simple.SimpleMarkupParser;
-import org.hito.platform.ProblemException;
+import org.hito.platform.problem.ProblemException;
 import org.jspecify.annotations.Nullable;
 import org.unbescape.html.HtmlEscape;
 

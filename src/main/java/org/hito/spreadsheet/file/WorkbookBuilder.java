@@ -3,8 +3,8 @@ package org.hito.spreadsheet.file;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongConsumer;
-import org.hito.platform.TooLarge;
 import org.hito.platform.file.WrongFileType;
+import org.hito.platform.problem.TooLarge;
 import org.hito.spreadsheet.table.Workbook;
 
 /** Collects the sheets of a file and limits the memory that they take together. */

@@ -1,7 +1,7 @@
 package org.hito.spreadsheet.mapping;
 
 import java.util.List;
-import org.hito.platform.ApiWarning;
+import org.hito.platform.problem.ApiWarning;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -6,7 +6,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.hito.platform.BadInput;
+import org.hito.platform.problem.BadInput;
 import org.hito.spreadsheet.table.Block;
 import org.hito.spreadsheet.table.IgnoredPart;
 import org.hito.spreadsheet.table.Sheet;

@@ -3,7 +3,7 @@ package org.hito.spreadsheet.mapping;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
-import org.hito.platform.ProblemException;
+import org.hito.platform.problem.ProblemException;
 import org.springframework.context.MessageSource;
 import org.springframework.http.HttpStatus;
 

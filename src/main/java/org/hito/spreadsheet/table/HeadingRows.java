@@ -9,7 +9,7 @@ import org.hito.form.typed.DateOrder;
 import org.hito.form.typed.DayParser;
 import org.hito.form.typed.PeriodKind;
 import org.hito.form.typed.PeriodParser;
-import org.hito.platform.BadInput;
+import org.hito.platform.problem.BadInput;
 import org.hito.spreadsheet.table.Sheet.Line;
 
 /**

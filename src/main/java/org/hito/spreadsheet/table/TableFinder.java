@@ -12,7 +12,7 @@ import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.hito.platform.TooLarge;
+import org.hito.platform.problem.TooLarge;
 import org.hito.spreadsheet.table.IgnoredPart.Kind;
 import org.hito.spreadsheet.table.Sheet.Line;
 import org.jspecify.annotations.Nullable;

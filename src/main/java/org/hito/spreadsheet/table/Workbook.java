@@ -3,7 +3,7 @@ package org.hito.spreadsheet.table;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.ToIntFunction;
-import org.hito.platform.BadInput;
+import org.hito.platform.problem.BadInput;
 import org.jspecify.annotations.Nullable;
 
 /**

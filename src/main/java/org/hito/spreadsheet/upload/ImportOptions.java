@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
 import org.hito.form.typed.DateOrder;
 import org.hito.form.typed.DecimalSign;
 import org.hito.form.typed.PeriodKind;
-import org.hito.platform.BadInput;
+import org.hito.platform.problem.BadInput;
 import org.hito.spreadsheet.mapping.Answers;
 import org.jspecify.annotations.Nullable;
 

@@ -9,7 +9,7 @@ import java.util.UUID;
 import java.util.stream.IntStream;
 import org.apache.commons.codec.digest.DigestUtils;
 import org.hito.platform.CurrentUser;
-import org.hito.platform.NotFound;
+import org.hito.platform.problem.NotFound;
 import org.hito.platform.scheduling.OnTheHour;
 import org.hito.spreadsheet.mapping.Answers;
 import org.hito.spreadsheet.mapping.MappingSummary;

@@ -17,7 +17,7 @@ import org.hito.form.typed.DateRange;
 import org.hito.form.typed.FootnoteMarks;
 import org.hito.form.typed.PeriodKind;
 import org.hito.form.typed.PeriodParser;
-import org.hito.platform.NameNormaliser;
+import org.hito.platform.text.NameNormaliser;
 import org.hito.spreadsheet.table.Cell;
 
 /**

@@ -5,8 +5,8 @@ import java.util.Optional;
 import java.util.function.IntPredicate;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
-import org.hito.platform.BadInput;
-import org.hito.platform.NameNormaliser;
+import org.hito.platform.problem.BadInput;
+import org.hito.platform.text.NameNormaliser;
 import org.hito.spreadsheet.table.Sheet;
 
 /** Finds the currency, unit and scale that a sheet states: in headings, titles, footnotes and columns of their own. */

@@ -1,7 +1,7 @@
 package org.hito.spreadsheet.value;
 
 import java.util.Set;
-import org.hito.platform.NameNormaliser;
+import org.hito.platform.text.NameNormaliser;
 import org.hito.spreadsheet.table.Cell;
 
 /** Reads yes and no in Spanish and English. Any other word is an error. */

@@ -3,9 +3,9 @@ package org.hito.statement.export;
 import jakarta.mail.Part;
 import java.util.List;
 import org.hito.identity.community.CommunitySetting;
-import org.hito.platform.BadInput;
-import org.hito.platform.CommunityProfile;
-import org.hito.platform.TaxId;
+import org.hito.platform.colombia.TaxId;
+import org.hito.platform.community.CommunityProfile;
+import org.hito.platform.problem.BadInput;
 import org.springframework.core.annotation.Order;
 import org.springframework.stereotype.Component;
 

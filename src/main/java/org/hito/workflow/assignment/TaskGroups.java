@@ -7,7 +7,7 @@ import org.hito.audit.AuditEntry;
 import org.hito.audit.AuditLog;
 import org.hito.audit.AuditStream;
 import org.hito.platform.RequestCache;
-import org.hito.platform.Rows;
+import org.hito.platform.sql.Rows;
 import org.hito.workflow.WorkflowAuditEvents;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.jdbc.core.simple.JdbcClient;

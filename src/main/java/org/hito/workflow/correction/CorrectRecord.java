@@ -18,7 +18,7 @@ import org.hito.form.FormField;
 import org.hito.form.FormInvalid;
 import org.hito.form.FormSchema;
 import org.hito.platform.Permission;
-import org.hito.platform.StateConflict;
+import org.hito.platform.problem.StateConflict;
 import org.hito.workflow.task.command.FormCommands;
 import org.hito.workflow.task.command.FormInput;
 import org.hito.workflow.task.form.StaleForm;

@@ -2,7 +2,7 @@ package org.hito.workflow.deadline;
 
 import java.time.LocalDate;
 import java.util.UUID;
-import org.hito.platform.Cursor;
+import org.hito.platform.sql.Cursor;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -2,8 +2,8 @@ package org.hito.workflow.draft;
 
 import org.hito.command.EntityTags;
 import org.hito.platform.CurrentUser;
-import org.hito.platform.PlausibilityWarnings;
-import org.hito.platform.StateConflict;
+import org.hito.platform.problem.PlausibilityWarnings;
+import org.hito.platform.problem.StateConflict;
 import org.springframework.stereotype.Component;
 
 /** Keeps a request that is not merged into a shared draft from deleting other people's answers unseen. */

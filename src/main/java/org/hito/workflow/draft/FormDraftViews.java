@@ -17,7 +17,7 @@ import org.hito.form.FormValues;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
 import org.hito.platform.CurrentUser;
-import org.hito.platform.web.DateFormatter;
+import org.hito.platform.i18n.DateFormatter;
 import org.hito.workflow.draft.FormDraftView.ChangeView;
 import org.hito.workflow.draft.FormDraftView.ConflictView;
 import org.hito.workflow.draft.FormDraftView.Side;

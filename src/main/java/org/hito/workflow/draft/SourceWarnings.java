@@ -6,7 +6,7 @@ import java.util.stream.Collectors;
 import org.hito.form.FormSchema;
 import org.hito.form.FormSources;
 import org.hito.form.RowIds;
-import org.hito.platform.PlausibilityWarnings;
+import org.hito.platform.problem.PlausibilityWarnings;
 import org.hito.workflow.draft.SourceChange.Kind;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.node.ObjectNode;

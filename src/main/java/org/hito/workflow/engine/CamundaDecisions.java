@@ -27,7 +27,7 @@ import org.camunda.bpm.engine.RepositoryService;
 import org.camunda.bpm.engine.repository.DecisionDefinition;
 import org.hito.audit.Comparison.Row;
 import org.hito.platform.RequestCache;
-import org.hito.platform.Rows;
+import org.hito.platform.sql.Rows;
 import org.hito.workflow.engine.Decisions.Evaluation;
 import org.hito.workflow.engine.Decisions.Rule;
 import org.jspecify.annotations.Nullable;

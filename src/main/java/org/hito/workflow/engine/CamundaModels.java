@@ -20,7 +20,7 @@ import org.camunda.bpm.model.bpmn.instance.BusinessRuleTask;
 import org.camunda.bpm.model.bpmn.instance.Documentation;
 import org.camunda.bpm.model.bpmn.instance.SequenceFlow;
 import org.hito.platform.RequestCache;
-import org.hito.workflow.region.ConnectedModel;
+import org.hito.workflow.validation.ConnectedModel;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;

@@ -17,7 +17,7 @@ import org.camunda.bpm.engine.exception.NullValueException;
 import org.camunda.bpm.engine.impl.context.Context;
 import org.camunda.bpm.model.bpmn.instance.UserTask;
 import org.hito.platform.CurrentUser;
-import org.hito.platform.StateConflict;
+import org.hito.platform.problem.StateConflict;
 import org.hito.workflow.engine.ModelIncidents.Origin;
 import org.hito.workflow.engine.Processes.ProcessNode;
 import org.jspecify.annotations.Nullable;

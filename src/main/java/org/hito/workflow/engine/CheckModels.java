@@ -4,9 +4,9 @@ import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import org.hito.workflow.region.ModelFault;
 import org.hito.workflow.region.RegionFolder;
 import org.hito.workflow.region.RegionModels;
+import org.hito.workflow.validation.ModelFault;
 
 /**
  * The command {@code java -jar hito.jar check-models FOLDER}. It reports the same problems as starting with that folder,

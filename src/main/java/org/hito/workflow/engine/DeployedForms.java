@@ -3,7 +3,7 @@ package org.hito.workflow.engine;
 import java.util.Optional;
 import org.hito.form.FormSchema;
 import org.hito.form.UnsupportedFormSchemaException;
-import org.hito.platform.NotFound;
+import org.hito.platform.problem.NotFound;
 
 /** Loads deployed forms. A running process keeps the forms that were deployed with its model. */
 public interface DeployedForms {

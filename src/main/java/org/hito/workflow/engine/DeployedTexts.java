@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.concurrent.ConcurrentHashMap;
 import org.camunda.bpm.engine.RepositoryService;
-import org.hito.platform.web.SearchableMessageSource;
+import org.hito.platform.i18n.SearchableMessageSource;
 import org.hito.workflow.region.RegionModels;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;

@@ -6,9 +6,9 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.camunda.bpm.engine.RepositoryService;
 import org.camunda.bpm.engine.repository.ProcessDefinition;
-import org.hito.workflow.region.FormRole;
 import org.hito.workflow.region.RegionModels;
-import org.hito.workflow.region.RequestModel;
+import org.hito.workflow.validation.FormRole;
+import org.hito.workflow.validation.RequestModel;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 

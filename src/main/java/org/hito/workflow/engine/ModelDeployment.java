@@ -19,7 +19,7 @@ import org.hito.audit.AuditLog;
 import org.hito.audit.AuditStream;
 import org.hito.form.FormSchema;
 import org.hito.form.UnsupportedFormSchemaException;
-import org.hito.platform.StateConflict;
+import org.hito.platform.problem.StateConflict;
 import org.hito.platform.startup.StartupRefused;
 import org.hito.workflow.WorkflowAuditEvents;
 import org.hito.workflow.region.RegionModels;

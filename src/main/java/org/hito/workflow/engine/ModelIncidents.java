@@ -13,7 +13,7 @@ import org.hito.audit.AuditStream;
 import org.hito.platform.ActingUser;
 import org.hito.platform.AfterRequest;
 import org.hito.platform.CurrentUser;
-import org.hito.platform.Rows;
+import org.hito.platform.sql.Rows;
 import org.hito.workflow.WorkflowAuditEvents;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.ApplicationEventPublisher;

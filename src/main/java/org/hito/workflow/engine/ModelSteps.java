@@ -25,7 +25,7 @@ import org.camunda.bpm.model.bpmn.instance.UserTask;
 import org.hito.workflow.engine.Models.Kind;
 import org.hito.workflow.engine.Models.Step;
 import org.hito.workflow.engine.Processes.ProcessNode;
-import org.hito.workflow.region.ConnectedModel;
+import org.hito.workflow.validation.ConnectedModel;
 import org.jspecify.annotations.Nullable;
 
 /** Derives from a BPMN model the steps and paths that are shown to users. */

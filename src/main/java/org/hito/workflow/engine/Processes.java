@@ -35,7 +35,7 @@ public interface Processes {
     /** Cancels what waits at one element of a process instance, and continues before another. */
     void moveToken(String instance, String from, String to);
 
-    /** Completes a user task; {@link org.hito.platform.StateConflict} if it is gone. */
+    /** Completes a user task; {@link org.hito.platform.problem.StateConflict} if it is gone. */
     void completeTask(String task, Map<String, Object> facts);
 
     /** Completes an external task, or leaves it through the boundary event that catches the error code. */

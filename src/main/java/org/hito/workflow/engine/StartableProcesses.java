@@ -10,8 +10,8 @@ import org.camunda.bpm.model.bpmn.Bpmn;
 import org.camunda.bpm.model.bpmn.BpmnModelInstance;
 import org.camunda.bpm.model.bpmn.instance.Process;
 import org.camunda.bpm.model.bpmn.instance.StartEvent;
-import org.hito.workflow.region.RequestModel;
-import org.hito.workflow.region.TaskAssignment;
+import org.hito.workflow.validation.RequestModel;
+import org.hito.workflow.validation.TaskAssignment;
 import org.springframework.stereotype.Component;
 
 /**

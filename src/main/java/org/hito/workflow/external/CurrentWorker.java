@@ -3,7 +3,7 @@ package org.hito.workflow.external;
 import org.hito.identity.TokenGrant;
 import org.hito.identity.TokenScope;
 import org.hito.identity.token.Tokens;
-import org.hito.platform.NotAllowed;
+import org.hito.platform.problem.NotAllowed;
 import org.springframework.stereotype.Component;
 
 /**

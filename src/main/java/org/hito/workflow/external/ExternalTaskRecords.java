@@ -7,7 +7,7 @@ import org.hito.audit.record.ReadRule;
 import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
 import org.hito.workflow.WorkflowAuditEvents;
-import org.hito.workflow.region.ExternalStep;
+import org.hito.workflow.validation.ExternalStep;
 import org.springframework.stereotype.Component;
 
 /** Declares the audit events of external tasks. Only the initiative's team may read what a worker reported. */

@@ -13,14 +13,14 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
 import org.camunda.bpm.engine.ExternalTaskService;
 import org.hito.audit.AuditLog;
-import org.hito.platform.Busy;
-import org.hito.platform.CommunityCalendar;
-import org.hito.platform.WaitLimit;
+import org.hito.platform.community.CommunityCalendar;
 import org.hito.platform.lock.InitiativeLocks;
+import org.hito.platform.lock.WaitLimit;
+import org.hito.platform.problem.Busy;
 import org.hito.workflow.WorkflowAuditEvents;
 import org.hito.workflow.logic.ProcessAnswers;
 import org.hito.workflow.logic.WorkerInputs;
-import org.hito.workflow.region.ExternalStep;
+import org.hito.workflow.validation.ExternalStep;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.support.TransactionTemplate;
 

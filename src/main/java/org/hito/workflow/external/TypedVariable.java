@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
-import org.hito.platform.BadInput;
-import org.hito.workflow.region.CustomVariables;
+import org.hito.platform.problem.BadInput;
+import org.hito.workflow.validation.CustomVariables;
 import org.jspecify.annotations.Nullable;
 
 /**

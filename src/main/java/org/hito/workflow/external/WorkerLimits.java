@@ -1,7 +1,7 @@
 package org.hito.workflow.external;
 
 import java.time.Duration;
-import org.hito.platform.BadInput;
+import org.hito.platform.problem.BadInput;
 import org.jspecify.annotations.Nullable;
 import org.springframework.util.StringUtils;
 

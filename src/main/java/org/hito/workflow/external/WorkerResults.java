@@ -8,9 +8,9 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import org.hito.platform.BadInput;
-import org.hito.workflow.region.CustomVariables;
-import org.hito.workflow.region.CustomVariables.Kind;
+import org.hito.platform.problem.BadInput;
+import org.hito.workflow.validation.CustomVariables;
+import org.hito.workflow.validation.CustomVariables.Kind;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -12,12 +12,12 @@ import org.hito.platform.Permission;
 import org.hito.workflow.assignment.Assignees;
 import org.hito.workflow.assignment.TaskGroup;
 import org.hito.workflow.assignment.TaskGroups;
-import org.hito.workflow.region.TaskAssignment;
 import org.hito.workflow.task.command.CommandForm;
 import org.hito.workflow.task.command.FormCommand;
 import org.hito.workflow.task.command.FormInput;
 import org.hito.workflow.task.form.Answers;
 import org.hito.workflow.task.form.FormPrefill;
+import org.hito.workflow.validation.TaskAssignment;
 import org.springframework.core.annotation.Order;
 import org.springframework.http.HttpStatus;
 

@@ -8,7 +8,7 @@ import org.hito.command.Target;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
 import org.hito.identity.Role;
-import org.hito.platform.NotFound;
+import org.hito.platform.problem.NotFound;
 import org.hito.workflow.assignment.TaskGroup;
 import org.hito.workflow.assignment.TaskGroups;
 import org.springframework.stereotype.Component;

@@ -5,7 +5,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import org.camunda.bpm.engine.ExternalTaskService;
-import org.hito.platform.StateConflict;
+import org.hito.platform.problem.StateConflict;
 import org.hito.workflow.engine.ModelFailure;
 import org.hito.workflow.engine.ModelIncidents;
 import org.hito.workflow.engine.Models;

@@ -10,14 +10,14 @@ import org.camunda.bpm.model.bpmn.Bpmn;
 import org.camunda.bpm.model.bpmn.instance.UserTask;
 import org.hito.form.FormField;
 import org.hito.platform.Permission;
-import org.hito.platform.StateConflict;
+import org.hito.platform.problem.StateConflict;
 import org.hito.workflow.engine.ConditionInputs;
 import org.hito.workflow.engine.DeployedForms;
 import org.hito.workflow.engine.ShippedModels;
 import org.hito.workflow.logic.ProcessAnswers;
-import org.hito.workflow.region.ProtectedElements;
-import org.hito.workflow.region.TaskAssignment;
 import org.hito.workflow.task.TaskRow;
+import org.hito.workflow.validation.ProtectedElements;
+import org.hito.workflow.validation.TaskAssignment;
 import org.springframework.stereotype.Component;
 import org.springframework.util.function.SingletonSupplier;
 

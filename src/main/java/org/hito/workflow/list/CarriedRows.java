@@ -9,7 +9,7 @@ import org.hito.form.HtmlFormEncoder;
 import org.hito.form.RowIds;
 import org.hito.form.RowNames;
 import org.hito.form.RowRule;
-import org.hito.platform.BadInput;
+import org.hito.platform.problem.BadInput;
 import org.hito.workflow.paste.PastedRows;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;

@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 import org.hito.form.FormField;
 import org.hito.form.HtmlFormDecoder;
 import org.hito.form.RowRule;
-import org.hito.platform.BadInput;
+import org.hito.platform.problem.BadInput;
 import org.hito.spreadsheet.mapping.Answers;
 import org.hito.workflow.paste.PastedRows;
 import org.jspecify.annotations.Nullable;

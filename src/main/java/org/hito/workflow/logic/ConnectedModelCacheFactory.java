@@ -4,7 +4,7 @@ import org.camunda.bpm.engine.impl.persistence.deploy.cache.CacheFactory;
 import org.camunda.bpm.model.bpmn.BpmnModelInstance;
 import org.camunda.commons.utils.cache.Cache;
 import org.camunda.commons.utils.cache.ConcurrentLruCache;
-import org.hito.workflow.region.ConnectedModel;
+import org.hito.workflow.validation.ConnectedModel;
 
 /**
  * Creates Camunda's model caches. They pass each BPMN model through {@link ConnectedModel}, so that its nodes list their

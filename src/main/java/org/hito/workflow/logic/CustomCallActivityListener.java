@@ -13,7 +13,7 @@ import org.camunda.bpm.engine.impl.core.variable.mapping.value.ParameterValuePro
 import org.camunda.bpm.engine.impl.pvm.process.ActivityImpl;
 import org.camunda.bpm.engine.impl.pvm.process.ScopeImpl;
 import org.camunda.bpm.engine.impl.util.xml.Element;
-import org.hito.workflow.region.TaskAssignment;
+import org.hito.workflow.validation.TaskAssignment;
 
 /**
  * A BPMN parse listener for call activities that call a chamber-defined process. It passes on the caller's business key and

@@ -11,11 +11,11 @@ import org.hito.audit.AuditLog;
 import org.hito.audit.AuditStream;
 import org.hito.workflow.WorkflowAuditEvents;
 import org.hito.workflow.engine.Decisions;
-import org.hito.workflow.region.CustomVariables;
-import org.hito.workflow.region.CustomVariables.Kind;
-import org.hito.workflow.region.CustomVariables.RuleTask;
 import org.hito.workflow.task.TaskScope;
 import org.hito.workflow.task.TaskScopes;
+import org.hito.workflow.validation.CustomVariables;
+import org.hito.workflow.validation.CustomVariables.Kind;
+import org.hito.workflow.validation.CustomVariables.RuleTask;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 

@@ -11,10 +11,10 @@ import java.util.TreeMap;
 import org.camunda.bpm.engine.impl.cfg.ProcessEngineConfigurationImpl;
 import org.camunda.bpm.engine.impl.persistence.entity.ExecutionEntity;
 import org.hito.initiative.Initiatives;
-import org.hito.workflow.region.CustomVariables;
-import org.hito.workflow.region.ExternalStep;
 import org.hito.workflow.task.ProjectNames;
 import org.hito.workflow.task.TaskScope;
+import org.hito.workflow.validation.CustomVariables;
+import org.hito.workflow.validation.ExternalStep;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 

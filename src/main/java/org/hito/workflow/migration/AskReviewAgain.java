@@ -19,18 +19,18 @@ import org.hito.initiative.Initiative;
 import org.hito.initiative.Initiatives;
 import org.hito.initiative.TeamAccess;
 import org.hito.platform.CurrentUser;
-import org.hito.platform.NotFound;
 import org.hito.platform.Permission;
-import org.hito.platform.StateConflict;
+import org.hito.platform.problem.NotFound;
+import org.hito.platform.problem.StateConflict;
 import org.hito.workflow.WorkflowAuditEvents;
 import org.hito.workflow.engine.Processes;
 import org.hito.workflow.engine.Processes.ProcessNode;
-import org.hito.workflow.region.TaskAssignment;
 import org.hito.workflow.task.TaskOperations;
 import org.hito.workflow.task.TaskRow;
 import org.hito.workflow.task.answer.FormEntries;
 import org.hito.workflow.task.answer.FormEntry;
 import org.hito.workflow.task.answer.Reviews;
+import org.hito.workflow.validation.TaskAssignment;
 import org.springframework.http.HttpStatus;
 
 /**

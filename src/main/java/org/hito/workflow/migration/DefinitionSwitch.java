@@ -16,7 +16,7 @@ import org.camunda.bpm.engine.migration.MigrationInstructionBuilder;
 import org.camunda.bpm.engine.migration.MigrationPlanBuilder;
 import org.camunda.bpm.model.bpmn.instance.TimerEventDefinition;
 import org.hito.audit.AuditLog;
-import org.hito.platform.Rows;
+import org.hito.platform.sql.Rows;
 import org.hito.workflow.WorkflowAuditEvents;
 import org.hito.workflow.engine.Models;
 import org.hito.workflow.engine.StuckJobs;

@@ -29,7 +29,7 @@ import org.hito.workflow.migration.InstanceState.Token;
 import org.hito.workflow.migration.MigrationChange.Kind;
 import org.hito.workflow.migration.OutdatedAnswers.OutdatedAnswer;
 import org.hito.workflow.migration.UnaskedQuestions.Unasked;
-import org.hito.workflow.region.TaskAssignment;
+import org.hito.workflow.validation.TaskAssignment;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 

@@ -1,6 +1,6 @@
 package org.hito.workflow.migration;
 
-import org.hito.platform.StateConflict;
+import org.hito.platform.problem.StateConflict;
 
 /** Thrown when an initiative cannot be migrated to the new process models from its current position. */
 public class MigrationBlocked extends StateConflict {

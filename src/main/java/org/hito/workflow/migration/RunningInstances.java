@@ -4,8 +4,8 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
-import org.hito.platform.Rows;
-import org.hito.workflow.region.TaskAssignment;
+import org.hito.platform.sql.Rows;
+import org.hito.workflow.validation.TaskAssignment;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 

@@ -10,7 +10,7 @@ import java.util.UUID;
 import org.camunda.bpm.model.bpmn.instance.FlowNode;
 import org.hito.audit.AuditLog;
 import org.hito.platform.RequestCache;
-import org.hito.platform.Rows;
+import org.hito.platform.sql.Rows;
 import org.hito.workflow.WorkflowAuditEvents;
 import org.hito.workflow.task.answer.WaivedSteps;
 import org.springframework.jdbc.core.simple.JdbcClient;

@@ -11,7 +11,7 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 import org.hito.form.FormDataValidator;
 import org.hito.form.FormSchema;
-import org.hito.platform.web.DateFormatter;
+import org.hito.platform.i18n.DateFormatter;
 import org.hito.workflow.engine.DeployedForms;
 import org.hito.workflow.migration.MigrationChange.Kind;
 import org.hito.workflow.step.StepDraftTable;

@@ -11,11 +11,11 @@ import org.camunda.bpm.model.bpmn.instance.UserTask;
 import org.hito.workflow.engine.DeployedForms;
 import org.hito.workflow.engine.Models;
 import org.hito.workflow.logic.ProcessAnswers;
-import org.hito.workflow.region.CustomVariables;
-import org.hito.workflow.region.TaskAssignment;
 import org.hito.workflow.task.FormTextSource;
 import org.hito.workflow.task.answer.FormEntries;
 import org.hito.workflow.task.answer.FormEntry;
+import org.hito.workflow.validation.CustomVariables;
+import org.hito.workflow.validation.TaskAssignment;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 

@@ -8,7 +8,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.hito.form.FormField;
 import org.hito.form.FormOption;
-import org.hito.platform.NameNormaliser;
+import org.hito.platform.text.NameNormaliser;
 import org.hito.spreadsheet.table.Sheet;
 
 /** Finds the options that the text of a cell means. */

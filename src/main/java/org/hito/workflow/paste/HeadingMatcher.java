@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 import org.hito.form.FieldType;
 import org.hito.form.FormField;
 import org.hito.form.RowNames;
-import org.hito.platform.NameNormaliser;
+import org.hito.platform.text.NameNormaliser;
 import org.hito.spreadsheet.value.StatedUnit;
 import org.jspecify.annotations.Nullable;
 

@@ -12,7 +12,7 @@ import java.util.stream.IntStream;
 import org.hito.form.FieldType;
 import org.hito.form.FormField;
 import org.hito.form.PasteSource;
-import org.hito.platform.BadInput;
+import org.hito.platform.problem.BadInput;
 import org.hito.spreadsheet.table.Cell;
 import org.hito.spreadsheet.table.Sheet;
 

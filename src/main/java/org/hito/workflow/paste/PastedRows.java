@@ -9,7 +9,7 @@ import org.hito.form.FormField;
 import org.hito.form.ListLayout;
 import org.hito.form.PasteSource;
 import org.hito.form.RowRule;
-import org.hito.platform.BadInput;
+import org.hito.platform.problem.BadInput;
 import org.hito.spreadsheet.file.SheetReader;
 import org.hito.spreadsheet.mapping.Answers;
 import org.hito.spreadsheet.mapping.Message;

@@ -3,7 +3,7 @@ package org.hito.workflow.paste;
 import java.util.Map;
 import java.util.Set;
 import org.hito.form.FormField;
-import org.hito.platform.NameNormaliser;
+import org.hito.platform.text.NameNormaliser;
 
 /** The other words with which people head a column for a field. They count only if no column has the field's own label. */
 final class RelatedHeadings {

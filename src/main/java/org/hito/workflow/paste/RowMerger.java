@@ -14,7 +14,7 @@ import org.hito.form.FormField;
 import org.hito.form.HiddenFields;
 import org.hito.form.PasteSource;
 import org.hito.form.RowRule;
-import org.hito.platform.BadInput;
+import org.hito.platform.problem.BadInput;
 import org.hito.spreadsheet.table.Sheet;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;

@@ -9,6 +9,8 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.hito.workflow.validation.ModelFault;
+import org.hito.workflow.validation.ModelFiles;
 
 /** A region's own model files, named like Hito's: {@code bpmn/<module>/<id>.bpmn}, {@code forms/<module>/<id>.form}. */
 public record RegionFolder(SortedMap<String, byte[]> files, List<ModelFault> faults) {

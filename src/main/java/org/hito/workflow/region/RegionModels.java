@@ -5,6 +5,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.hito.workflow.validation.ModelFault;
+import org.hito.workflow.validation.ReleaseCheck;
+import org.hito.workflow.validation.ReleasedModels;
 
 /** Combines Hito's standard models with a region's own files, which replace or add to them. */
 public final class RegionModels {

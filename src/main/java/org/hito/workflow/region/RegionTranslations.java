@@ -13,6 +13,8 @@ import java.util.TreeSet;
 import org.camunda.bpm.model.bpmn.Bpmn;
 import org.camunda.bpm.model.bpmn.instance.BaseElement;
 import org.camunda.bpm.model.bpmn.instance.Documentation;
+import org.hito.workflow.validation.ModelFault;
+import org.hito.workflow.validation.ReleasedModels;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -93,7 +95,7 @@ public final class RegionTranslations {
     }
 
     /** Reports English keys that match no text of the region, as they are probably mistyped. */
-    static void check(SortedMap<String, byte[]> region, SortedMap<String, byte[]> all, List<ModelFault> faults) {
+    public static void check(SortedMap<String, byte[]> region, SortedMap<String, byte[]> all, List<ModelFault> faults) {
         Set<String> unknown = new TreeSet<>(given(region).keySet());
         unknown.removeIf(ReleasedModels::isRetiredText);
         // Most keys belong to the region's own files, which are few. Parsing all files takes much longer.

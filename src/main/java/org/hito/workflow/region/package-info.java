@@ -1,7 +1,4 @@
-/**
- * Loads and checks a region's own models, forms and decision tables, which replace or add to Hito's. They must be runnable
- * and follow the method. Starting without the region's folder never discards them.
- */
+/** Loads a region's own models, forms, decision tables and texts, which replace or add to Hito's. Starting without the region's folder never discards them. */
 @NullMarked
 @NamedInterface("region")
 package org.hito.workflow.region;

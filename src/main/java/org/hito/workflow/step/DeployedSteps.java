@@ -8,9 +8,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.camunda.bpm.engine.RepositoryService;
 import org.camunda.bpm.engine.repository.ProcessDefinition;
-import org.hito.platform.Rows;
+import org.hito.platform.sql.Rows;
 import org.hito.workflow.engine.FormRoles;
-import org.hito.workflow.region.TaskAssignment;
+import org.hito.workflow.validation.TaskAssignment;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 

@@ -5,7 +5,7 @@ import java.util.Optional;
 import org.hito.workflow.engine.DeployedForms;
 import org.hito.workflow.engine.Models;
 import org.hito.workflow.engine.TaskAssignments;
-import org.hito.workflow.region.TaskAssignment;
+import org.hito.workflow.validation.TaskAssignment;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;

@@ -11,7 +11,7 @@ import org.hito.command.InputCommand;
 import org.hito.command.None;
 import org.hito.command.Redirect;
 import org.hito.platform.Permission;
-import org.hito.platform.StateConflict;
+import org.hito.platform.problem.StateConflict;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
 

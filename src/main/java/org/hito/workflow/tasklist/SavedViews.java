@@ -5,8 +5,8 @@ import java.util.UUID;
 import org.hito.command.SubjectLoader;
 import org.hito.command.Target;
 import org.hito.platform.CurrentUser;
-import org.hito.platform.NotFound;
-import org.hito.platform.Rows;
+import org.hito.platform.problem.NotFound;
+import org.hito.platform.sql.Rows;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 

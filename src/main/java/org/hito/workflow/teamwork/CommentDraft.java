@@ -2,7 +2,7 @@ package org.hito.workflow.teamwork;
 
 import java.io.Serializable;
 import java.util.List;
-import org.hito.platform.InvalidData;
+import org.hito.platform.problem.InvalidData;
 
 /**
  * A comment that was rejected or has not been sent, which a page shows again as it was typed. It is never stored.

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.UUID;
 import org.hito.document.DocumentView;
-import org.hito.platform.PageOf;
+import org.hito.platform.sql.PageOf;
 import org.springframework.util.unit.DataSize;
 
 /**

@@ -8,7 +8,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import org.hito.platform.SearchPatterns;
+import org.hito.platform.text.SearchPatterns;
 
 /** Finds the colleagues that a text mentions with an at sign and their full name, first name or username. Case and accents are ignored. */
 final class Mentions {

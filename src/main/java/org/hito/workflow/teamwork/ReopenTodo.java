@@ -5,7 +5,7 @@ import org.hito.audit.AuditLog;
 import org.hito.command.ButtonCommand;
 import org.hito.command.CommandRoute;
 import org.hito.platform.Permission;
-import org.hito.platform.StateConflict;
+import org.hito.platform.problem.StateConflict;
 import org.hito.workflow.WorkflowAuditEvents;
 import org.hito.workflow.task.pending.InAppNotifications;
 

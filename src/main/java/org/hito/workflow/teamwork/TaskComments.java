@@ -2,7 +2,7 @@ package org.hito.workflow.teamwork;
 
 import java.util.Optional;
 import java.util.UUID;
-import org.hito.platform.NotFound;
+import org.hito.platform.problem.NotFound;
 import org.hito.workflow.task.MyTasks;
 import org.springframework.stereotype.Component;
 

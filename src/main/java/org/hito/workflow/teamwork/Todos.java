@@ -13,12 +13,12 @@ import org.hito.initiative.Team;
 import org.hito.initiative.TeamRole;
 import org.hito.platform.CurrentUser;
 import org.hito.platform.Ids;
-import org.hito.platform.NotAllowed;
-import org.hito.platform.NotFound;
 import org.hito.platform.Permission;
-import org.hito.platform.StateConflict;
 import org.hito.platform.list.SqlSource;
 import org.hito.platform.past.AsOfReader;
+import org.hito.platform.problem.NotAllowed;
+import org.hito.platform.problem.NotFound;
+import org.hito.platform.problem.StateConflict;
 import org.springframework.stereotype.Component;
 
 /** Reads to-dos for the current user, and says who may change them. */

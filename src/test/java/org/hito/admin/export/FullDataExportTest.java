@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
 import org.hito.journey.ApiClient;
-import org.hito.platform.web.Csv;
+import org.hito.platform.download.Csv;
 import org.hito.testing.As;
 import org.hito.testing.AtDepth;
 import org.hito.testing.DemoTest;

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 import org.hito.assessment.questionnaire.SourceTable.Column;
 import org.hito.audit.record.LiveColumn.Type;
 import org.hito.integration.table.CitedRow;
-import org.hito.platform.InvalidData;
+import org.hito.platform.problem.InvalidData;
 import org.hito.testing.Mutator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

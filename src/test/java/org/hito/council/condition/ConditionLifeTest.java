@@ -33,7 +33,7 @@ import org.hito.initiative.event.InitiativeHeld;
 import org.hito.initiative.event.InitiativeResumed;
 import org.hito.initiative.event.InitiativeWithdrawn;
 import org.hito.platform.MovableClock;
-import org.hito.platform.NotAllowed;
+import org.hito.platform.problem.NotAllowed;
 import org.hito.testing.Api;
 import org.hito.testing.As;
 import org.hito.testing.CouncilCommands;

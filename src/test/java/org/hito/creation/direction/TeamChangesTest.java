@@ -15,7 +15,7 @@ import org.hito.identity.Role;
 import org.hito.identity.account.AccountProvisioning;
 import org.hito.notification.MailTest;
 import org.hito.notification.Mailbox;
-import org.hito.platform.CommunityCalendar;
+import org.hito.platform.community.CommunityCalendar;
 import org.hito.testing.Api;
 import org.hito.testing.As;
 import org.hito.testing.AuditedCommandsCheck;

@@ -3,7 +3,7 @@ package org.hito.creation.map;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;
-import org.hito.platform.MessageBundles;
+import org.hito.platform.i18n.MessageBundles;
 import org.springframework.context.i18n.LocaleContextHolder;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;

@@ -24,7 +24,7 @@ import org.hito.creation.phase.CreationFixture;
 import org.hito.creation.phase.CreationFixture.Stage;
 import org.hito.identity.token.Tokens;
 import org.hito.initiative.Phase;
-import org.hito.platform.BadInput;
+import org.hito.platform.problem.BadInput;
 import org.hito.testing.Answer;
 import org.hito.testing.As;
 import org.hito.testing.Community;

@@ -34,7 +34,7 @@ import org.hito.initiative.MilestoneStatus;
 import org.hito.initiative.Phase;
 import org.hito.initiative.list.InitiativeList;
 import org.hito.platform.MovableClock;
-import org.hito.platform.StateConflict;
+import org.hito.platform.problem.StateConflict;
 import org.hito.testing.HitoTest;
 import org.hito.testing.TestClock;
 import org.hito.workflow.engine.Models;

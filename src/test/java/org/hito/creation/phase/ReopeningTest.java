@@ -21,7 +21,7 @@ import org.hito.initiative.Initiatives;
 import org.hito.initiative.Milestone;
 import org.hito.initiative.MilestoneStatus;
 import org.hito.initiative.Phase;
-import org.hito.platform.StateConflict;
+import org.hito.platform.problem.StateConflict;
 import org.hito.testing.HitoTest;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;

@@ -11,7 +11,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.hito.platform.PageLimit;
+import org.hito.platform.sql.PageLimit;
 import org.hito.testing.Api;
 import org.hito.testing.As;
 import org.hito.testing.DemoTest;

@@ -8,7 +8,7 @@ import static org.hito.finance.accounting.AccountingFiles.read;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
-import org.hito.platform.TooLarge;
+import org.hito.platform.problem.TooLarge;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.hito.finance.ledger.Movement;
-import org.hito.platform.TaxId;
+import org.hito.platform.colombia.TaxId;
 import org.hito.spreadsheet.file.SheetReader;
 import org.hito.spreadsheet.mapping.Answers;
 import org.hito.spreadsheet.mapping.Mapping;

@@ -119,7 +119,7 @@ class ContributionWebTest {
     void anOrganisationIsNamedByItsTaxIdToo() {
         String digits =
                 "90" + String.format("%07d", Math.floorMod(UUID.randomUUID().hashCode(), 10_000_000));
-        String taxId = new org.hito.platform.TaxId(digits).toString();
+        String taxId = new org.hito.platform.colombia.TaxId(digits).toString();
         send(
                 201,
                 post("/api/actors"),

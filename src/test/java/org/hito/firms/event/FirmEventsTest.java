@@ -16,7 +16,7 @@ import org.hito.organisation.register.ActorKind;
 import org.hito.organisation.register.ChainLink;
 import org.hito.organisation.register.OrganisationFacts;
 import org.hito.organisation.register.ParticipantRegister;
-import org.hito.platform.CommunityCalendar;
+import org.hito.platform.community.CommunityCalendar;
 import org.hito.testing.Answer;
 import org.hito.testing.As;
 import org.hito.testing.AuditedCommandsCheck;

@@ -20,7 +20,7 @@ import org.hito.council.rule.Vote;
 import org.hito.creation.phase.CreationFixture;
 import org.hito.creation.phase.CreationFixture.Stage;
 import org.hito.organisation.register.KnownFirm;
-import org.hito.platform.TaxId;
+import org.hito.platform.colombia.TaxId;
 import org.hito.testing.Answer;
 import org.hito.testing.As;
 import org.hito.testing.Community;

@@ -2,7 +2,7 @@ package org.hito.form.typed;
 
 import java.util.stream.Stream;
 import org.hito.organisation.enrolment.Region;
-import org.hito.platform.TaxId;
+import org.hito.platform.colombia.TaxId;
 import org.hito.testing.Mutator;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;

@@ -20,7 +20,7 @@ import org.hito.identity.PersonView;
 import org.hito.identity.TestPeople;
 import org.hito.identity.account.DemoPeople;
 import org.hito.platform.MovableClock;
-import org.hito.platform.TooManyRequests;
+import org.hito.platform.problem.TooManyRequests;
 import org.hito.testing.HitoTest;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;

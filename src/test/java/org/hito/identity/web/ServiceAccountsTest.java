@@ -25,7 +25,7 @@ import org.hito.identity.PersonView;
 import org.hito.identity.Role;
 import org.hito.identity.TestPeople;
 import org.hito.initiative.Team;
-import org.hito.platform.CommunityCalendar;
+import org.hito.platform.community.CommunityCalendar;
 import org.hito.testing.As;
 import org.hito.testing.HitoTest;
 import org.junit.jupiter.api.BeforeEach;

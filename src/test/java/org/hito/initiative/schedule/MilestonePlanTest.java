@@ -8,7 +8,7 @@ import org.hito.initiative.Milestone;
 import org.hito.initiative.MilestoneStatus;
 import org.hito.initiative.Phase;
 import org.hito.initiative.schedule.MilestonePlan.Move;
-import org.hito.platform.WorkingDays;
+import org.hito.platform.community.WorkingDays;
 import org.hito.testing.TestClock;
 import org.junit.jupiter.api.Test;
 

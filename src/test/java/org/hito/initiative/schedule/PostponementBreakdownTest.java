@@ -3,7 +3,7 @@ package org.hito.initiative.schedule;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.LocalDate;
-import org.hito.platform.WorkingDays;
+import org.hito.platform.community.WorkingDays;
 import org.hito.testing.TestClock;
 import org.junit.jupiter.api.Test;
 

@@ -24,7 +24,7 @@ import org.dhatim.fastexcel.reader.ReadableWorkbook;
 import org.dhatim.fastexcel.reader.Row;
 import org.hito.audit.record.LiveColumn.Type;
 import org.hito.integration.table.TableDescription.Column;
-import org.hito.platform.PageOf;
+import org.hito.platform.sql.PageOf;
 import org.junit.jupiter.api.Test;
 import org.springframework.web.util.DisconnectedClientHelper;
 

@@ -26,7 +26,7 @@ import org.hito.council.rule.Vote;
 import org.hito.creation.phase.CreationFixture;
 import org.hito.modelling.release.ModelRelease;
 import org.hito.modelling.release.ReleaseStatus;
-import org.hito.platform.StateConflict;
+import org.hito.platform.problem.StateConflict;
 import org.hito.testing.Answer;
 import org.hito.testing.AtDepth;
 import org.hito.testing.Community;

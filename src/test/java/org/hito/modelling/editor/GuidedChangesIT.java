@@ -10,7 +10,7 @@ import org.hito.modelling.release.ModelRelease;
 import org.hito.testing.AtDepth;
 import org.hito.testing.Depth;
 import org.hito.testing.ReleaseTestBase;
-import org.hito.workflow.region.ModelFault;
+import org.hito.workflow.validation.ModelFault;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;

@@ -10,7 +10,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.hito.form.FormOption;
 import org.hito.form.FormSchema;
-import org.hito.platform.MessageBundles;
+import org.hito.platform.i18n.MessageBundles;
 import org.hito.workflow.assignment.Assignees;
 import org.hito.workflow.engine.ModelChecks;
 import org.springframework.context.MessageSource;

@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.hito.form.FormField;
 import org.hito.workflow.engine.ModelChecks;
-import org.hito.workflow.region.ModelFault;
+import org.hito.workflow.validation.ModelFault;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -25,7 +25,7 @@ import org.hito.creation.gap.PhaseClient;
 import org.hito.creation.phase.CreationFixture.Stage;
 import org.hito.initiative.Phase;
 import org.hito.modelling.editor.GuidedEditor;
-import org.hito.platform.CommunityCalendar;
+import org.hito.platform.community.CommunityCalendar;
 import org.hito.testing.Answer;
 import org.hito.testing.Api;
 import org.hito.testing.AtDepth;

@@ -18,7 +18,7 @@ import org.hito.testing.Answer;
 import org.hito.testing.AtDepth;
 import org.hito.testing.Depth;
 import org.hito.testing.ReleaseTestBase;
-import org.hito.workflow.region.ModelFault;
+import org.hito.workflow.validation.ModelFault;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.dhatim.fastexcel.Workbook;
 import org.dhatim.fastexcel.Worksheet;
-import org.hito.platform.TaxId;
+import org.hito.platform.colombia.TaxId;
 import org.hito.spreadsheet.file.SheetReader;
 import org.hito.testing.Answer;
 import org.hito.testing.As;

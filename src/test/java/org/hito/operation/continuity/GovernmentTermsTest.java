@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.time.LocalDate;
 import java.util.List;
 import org.hito.operation.continuity.GovernmentTerms.Term;
-import org.hito.platform.BadInput;
+import org.hito.platform.problem.BadInput;
 import org.hito.testing.Mutator;
 import org.junit.jupiter.api.Test;
 

@@ -27,7 +27,7 @@ import org.hito.initiative.team.DirectorHandover;
 import org.hito.organisation.merge.MergeOrganisations;
 import org.hito.organisation.merge.MergeRequest;
 import org.hito.organisation.register.ActorKind;
-import org.hito.platform.StateConflict;
+import org.hito.platform.problem.StateConflict;
 import org.hito.testing.Community;
 import org.hito.testing.HitoTest;
 import org.hito.testing.Upgrades;

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.tuple;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Set;
-import org.hito.platform.WorkingDays;
+import org.hito.platform.community.WorkingDays;
 import org.hito.testing.TestClock;
 import org.junit.jupiter.api.Test;
 

@@ -15,7 +15,7 @@ import org.hito.identity.People;
 import org.hito.identity.PersonView;
 import org.hito.operation.year.action.ActionLinks;
 import org.hito.operation.year.planning.PlanDraft;
-import org.hito.platform.StateConflict;
+import org.hito.platform.problem.StateConflict;
 import org.hito.testing.Answer;
 import org.hito.testing.AtDepth;
 import org.hito.testing.Depth;

@@ -12,7 +12,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.hito.audit.AuditLogVerifier;
 import org.hito.audit.AuditStream;
 import org.hito.creation.phase.CreationFixture;
-import org.hito.platform.TaxId;
+import org.hito.platform.colombia.TaxId;
 import org.hito.testing.Answer;
 import org.hito.testing.Api;
 import org.hito.testing.As;

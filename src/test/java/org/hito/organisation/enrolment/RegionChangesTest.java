@@ -16,7 +16,7 @@ import org.hito.organisation.register.ChainLink;
 import org.hito.organisation.register.FirmSize;
 import org.hito.organisation.register.OrganisationFacts;
 import org.hito.organisation.register.ParticipantRegister;
-import org.hito.platform.TaxId;
+import org.hito.platform.colombia.TaxId;
 import org.hito.testing.Api;
 import org.hito.testing.As;
 import org.hito.testing.AuditedCommandsCheck;

@@ -3,7 +3,7 @@ package org.hito.organisation.listing;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
-import org.hito.platform.NameNormaliser;
+import org.hito.platform.text.NameNormaliser;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.json.JsonMapper;
 

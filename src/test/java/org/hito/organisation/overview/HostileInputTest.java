@@ -12,7 +12,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.hito.creation.phase.CreationFixture;
 import org.hito.creation.phase.CreationFixture.Stage;
 import org.hito.form.SchemaClient;
-import org.hito.platform.TaxId;
+import org.hito.platform.colombia.TaxId;
 import org.hito.project.proposal.ProposeProjectStart;
 import org.hito.testing.Answer;
 import org.hito.testing.As;

@@ -15,7 +15,7 @@ import org.hito.creation.phase.CreationFixture.Stage;
 import org.hito.organisation.register.Commitment;
 import org.hito.organisation.register.CommitmentKind;
 import org.hito.organisation.register.ParticipantRegister;
-import org.hito.platform.TaxId;
+import org.hito.platform.colombia.TaxId;
 import org.hito.testing.Answer;
 import org.hito.testing.As;
 import org.hito.testing.HitoTest;

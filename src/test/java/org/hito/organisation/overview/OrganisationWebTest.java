@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
 import org.hito.organisation.register.ActorKind;
 import org.hito.organisation.register.OrganisationFacts;
 import org.hito.organisation.register.Organisations;
-import org.hito.platform.TaxId;
+import org.hito.platform.colombia.TaxId;
 import org.hito.testing.Answer;
 import org.hito.testing.As;
 import org.hito.testing.HitoTest;

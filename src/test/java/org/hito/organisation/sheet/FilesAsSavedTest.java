@@ -13,7 +13,7 @@ import org.dhatim.fastexcel.Workbook;
 import org.dhatim.fastexcel.Worksheet;
 import org.hito.form.FieldError;
 import org.hito.organisation.register.ActorKind;
-import org.hito.platform.BadInput;
+import org.hito.platform.problem.BadInput;
 import org.hito.spreadsheet.file.SheetReader;
 import org.hito.spreadsheet.mapping.Answers;
 import org.hito.spreadsheet.mapping.MappedSheet;

@@ -14,7 +14,7 @@ import org.hito.creation.phase.CreationFixture;
 import org.hito.finance.MoneyFixture;
 import org.hito.onboarding.TestWorkbook;
 import org.hito.organisation.register.ActorKind;
-import org.hito.platform.TaxId;
+import org.hito.platform.colombia.TaxId;
 import org.hito.testing.AtDepth;
 import org.hito.testing.Community;
 import org.hito.testing.Depth;

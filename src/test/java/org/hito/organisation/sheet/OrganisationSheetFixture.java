@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 import org.hito.audit.AuditStream;
 import org.hito.audit.RecordCheck;
 import org.hito.finance.MoneyFixture;
-import org.hito.platform.TaxId;
+import org.hito.platform.colombia.TaxId;
 import org.hito.testing.Answer;
 import org.springframework.context.ApplicationContext;
 import org.springframework.core.io.ClassPathResource;

@@ -14,6 +14,7 @@ import java.util.Locale;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.hito.creation.phase.CreationFixture;
+import org.hito.platform.past.AsOfPaths;
 import org.hito.testing.Answer;
 import org.hito.testing.As;
 import org.hito.testing.HitoTest;

@@ -9,7 +9,7 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.UUID;
 import java.util.stream.Stream;
-import org.hito.platform.StateConflict;
+import org.hito.platform.problem.StateConflict;
 import org.hito.project.register.BudgetPart.Purpose;
 import org.hito.project.register.Deliverable.Progress;
 import org.hito.project.register.Deliverable.Status;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.util.List;
-import org.hito.platform.MessageBundles;
+import org.hito.platform.i18n.MessageBundles;
 import org.hito.spreadsheet.file.SheetReader;
 import org.hito.spreadsheet.mapping.Answers;
 import org.hito.spreadsheet.mapping.Mapping;

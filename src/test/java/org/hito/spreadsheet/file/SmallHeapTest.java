@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.stream.Stream;
-import org.hito.platform.TooLarge;
+import org.hito.platform.problem.TooLarge;
 import org.hito.spreadsheet.table.Sheet;
 import org.hito.testing.Archives;
 import org.hito.testing.AtDepth;

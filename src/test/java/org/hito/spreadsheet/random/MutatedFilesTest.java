@@ -3,7 +3,7 @@ package org.hito.spreadsheet.random;
 import java.io.IOException;
 import java.util.List;
 import org.hito.form.typed.PeriodKind;
-import org.hito.platform.MessageBundles;
+import org.hito.platform.i18n.MessageBundles;
 import org.hito.results.importing.MeasurementSchema;
 import org.hito.results.importing.TestIndicators;
 import org.hito.results.indicator.Indicator;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
-import org.hito.platform.MessageBundles;
+import org.hito.platform.i18n.MessageBundles;
 import org.hito.results.importing.MeasurementSchema;
 import org.hito.results.importing.TestIndicators;
 import org.hito.spreadsheet.file.SheetReader;

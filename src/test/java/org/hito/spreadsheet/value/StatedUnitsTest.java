@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.List;
-import org.hito.platform.BadInput;
+import org.hito.platform.problem.BadInput;
 import org.hito.spreadsheet.file.SheetReader;
 import org.hito.spreadsheet.table.Sheet;
 import org.junit.jupiter.api.Test;

@@ -14,7 +14,7 @@ import java.util.TreeMap;
 import org.camunda.bpm.engine.RepositoryService;
 import org.hito.modelling.release.ModelRelease;
 import org.hito.modelling.release.ReleaseStatus;
-import org.hito.platform.web.SearchableMessageSource;
+import org.hito.platform.i18n.SearchableMessageSource;
 import org.hito.testing.AtDepth;
 import org.hito.testing.Depth;
 import org.hito.testing.ReleaseTestBase;

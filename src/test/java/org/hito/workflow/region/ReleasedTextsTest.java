@@ -12,6 +12,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.hito.testing.RegionArchive;
+import org.hito.workflow.validation.ReleasedModelsTest;
 import org.junit.jupiter.api.Test;
 
 class ReleasedTextsTest {

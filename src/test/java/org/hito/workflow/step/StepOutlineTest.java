@@ -10,7 +10,7 @@ import org.camunda.bpm.model.bpmn.builder.AbstractFlowNodeBuilder;
 import org.camunda.bpm.model.bpmn.builder.StartEventBuilder;
 import org.camunda.bpm.model.bpmn.instance.UserTask;
 import org.hito.workflow.engine.ShippedModels;
-import org.hito.workflow.region.ConnectedModel;
+import org.hito.workflow.validation.ConnectedModel;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

@@ -4,7 +4,7 @@ import io.swagger.v3.oas.annotations.Operation;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import org.hito.admin.export.CommunityDataExport;
-import org.hito.platform.web.ExpensiveExport;
+import org.hito.platform.download.ExpensiveExport;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RestController;
 

@@ -6,7 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.hito.admin.export.CommunityDataExport;
 import org.hito.command.NotACommand;
-import org.hito.platform.web.ExpensiveExport;
+import org.hito.platform.download.ExpensiveExport;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
 import org.springframework.web.bind.annotation.GetMapping;

@@ -7,7 +7,7 @@ import java.util.List;
 import org.hito.assurance.analysis.PastVersions;
 import org.hito.assurance.analysis.PastVersions.VersionComparison;
 import org.hito.assurance.analysis.VersionChange;
-import org.hito.platform.CommunityCalendar;
+import org.hito.platform.community.CommunityCalendar;
 import org.hito.workflow.engine.DeployedVersions;
 import org.hito.workflow.engine.DeployedVersions.Version;
 import org.jspecify.annotations.Nullable;

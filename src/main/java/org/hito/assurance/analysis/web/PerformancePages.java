@@ -21,7 +21,7 @@ import org.hito.assurance.analysis.ProcessPerformance;
 import org.hito.assurance.analysis.StepDurations;
 import org.hito.assurance.analysis.StepDurations.Query;
 import org.hito.initiative.Initiatives;
-import org.hito.platform.web.DurationFormatter;
+import org.hito.platform.i18n.DurationFormatter;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;

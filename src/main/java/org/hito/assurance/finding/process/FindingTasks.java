@@ -6,7 +6,7 @@ import java.util.Set;
 import org.hito.assurance.finding.Finding;
 import org.hito.assurance.finding.Findings;
 import org.hito.assurance.finding.TakeOverFindingReview;
-import org.hito.platform.CommunityCalendar;
+import org.hito.platform.community.CommunityCalendar;
 import org.hito.workflow.task.TaskScope;
 import org.hito.workflow.task.TaskScopes;
 import org.hito.workflow.task.TaskSubjects;

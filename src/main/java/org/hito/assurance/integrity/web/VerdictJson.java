@@ -9,7 +9,7 @@ import org.hito.assurance.integrity.Integrity;
 import org.hito.audit.AuditLogVerifier;
 import org.hito.audit.AuditLogVerifier.Flaw;
 import org.hito.audit.Difference;
-import org.hito.platform.CommunityCalendar;
+import org.hito.platform.community.CommunityCalendar;
 import org.jspecify.annotations.Nullable;
 
 /**

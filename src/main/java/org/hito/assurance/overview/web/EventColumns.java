@@ -3,8 +3,8 @@ package org.hito.assurance.overview.web;
 import java.util.Objects;
 import java.util.function.Function;
 import org.hito.assurance.overview.LoggedEvents.LoggedEvent;
+import org.hito.platform.download.ListExport;
 import org.hito.platform.list.RecordList;
-import org.hito.platform.web.ListExport;
 
 /** The columns that all lists of audit entries share. */
 final class EventColumns {

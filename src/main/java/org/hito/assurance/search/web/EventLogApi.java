@@ -12,7 +12,7 @@ import java.util.UUID;
 import org.hito.assurance.search.OcelExport;
 import org.hito.audit.AccessAuditWriter;
 import org.hito.platform.Ids;
-import org.hito.platform.web.ExpensiveExport;
+import org.hito.platform.download.ExpensiveExport;
 import org.jspecify.annotations.Nullable;
 import org.springframework.format.annotation.DateTimeFormat;
 import org.springframework.web.bind.annotation.GetMapping;

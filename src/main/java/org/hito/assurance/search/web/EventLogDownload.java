@@ -2,7 +2,7 @@ package org.hito.assurance.search.web;
 
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
-import org.hito.platform.web.ExpensiveExport;
+import org.hito.platform.download.ExpensiveExport;
 import org.springframework.stereotype.Controller;
 import org.springframework.web.bind.annotation.GetMapping;
 

@@ -10,7 +10,7 @@ import java.util.UUID;
 import org.hito.assurance.search.ExpenseSample;
 import org.hito.assurance.search.SampleCriteria;
 import org.hito.assurance.search.SampleQuery;
-import org.hito.platform.CommunityCalendar;
+import org.hito.platform.community.CommunityCalendar;
 import org.jspecify.annotations.Nullable;
 import org.springdoc.core.annotations.ParameterObject;
 import org.springframework.format.annotation.DateTimeFormat;

@@ -8,7 +8,7 @@ import java.util.List;
 import org.hito.assurance.search.GateSample;
 import org.hito.assurance.search.SampleCriteria;
 import org.hito.assurance.search.SampleQuery;
-import org.hito.platform.CommunityCalendar;
+import org.hito.platform.community.CommunityCalendar;
 import org.hito.project.decision.GateDecisionView;
 import org.jspecify.annotations.Nullable;
 import org.springdoc.core.annotations.ParameterObject;

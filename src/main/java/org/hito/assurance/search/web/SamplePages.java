@@ -13,7 +13,7 @@ import org.hito.assurance.search.GateSample;
 import org.hito.assurance.search.SampleCriteria;
 import org.hito.assurance.search.SampleQuery;
 import org.hito.council.rule.Outcome;
-import org.hito.platform.CommunityCalendar;
+import org.hito.platform.community.CommunityCalendar;
 import org.jspecify.annotations.Nullable;
 import org.springframework.format.annotation.DateTimeFormat;
 import org.springframework.stereotype.Controller;

@@ -2,7 +2,7 @@ package org.hito.council.advisory.web;
 
 import org.hito.council.item.ItemTitles;
 import org.hito.platform.Ids;
-import org.hito.platform.PageLimit;
+import org.hito.platform.sql.PageLimit;
 import org.hito.workflow.task.MyTasks;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Controller;

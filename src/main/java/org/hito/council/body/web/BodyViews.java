@@ -22,7 +22,7 @@ import org.hito.council.rule.RuleMessage;
 import org.hito.council.rule.RulePack;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
-import org.hito.platform.CommunityCalendar;
+import org.hito.platform.community.CommunityCalendar;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;

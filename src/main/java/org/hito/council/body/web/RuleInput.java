@@ -9,7 +9,7 @@ import org.hito.council.rule.RulePack;
 import org.hito.council.rule.ThresholdBase;
 import org.hito.council.rule.VoteRequirement;
 import org.hito.council.rule.WaivedBy;
-import org.hito.platform.BadInput;
+import org.hito.platform.problem.BadInput;
 import org.jspecify.annotations.Nullable;
 import org.springframework.format.annotation.DateTimeFormat;
 

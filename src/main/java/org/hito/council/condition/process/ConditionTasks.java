@@ -10,7 +10,7 @@ import org.hito.council.body.Position;
 import org.hito.council.condition.ConditionList;
 import org.hito.council.condition.TrackedCondition;
 import org.hito.council.round.RoundAccess;
-import org.hito.platform.CommunityCalendar;
+import org.hito.platform.community.CommunityCalendar;
 import org.hito.workflow.task.TaskScope;
 import org.hito.workflow.task.TaskScopes;
 import org.springframework.stereotype.Component;

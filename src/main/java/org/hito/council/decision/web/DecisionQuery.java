@@ -8,8 +8,8 @@ import java.util.Map;
 import java.util.UUID;
 import org.hito.council.decision.DecisionFilter;
 import org.hito.council.rule.Outcome;
-import org.hito.platform.BadInput;
 import org.hito.platform.Ids;
+import org.hito.platform.problem.BadInput;
 import org.jspecify.annotations.Nullable;
 import org.springframework.web.util.UriComponentsBuilder;
 

@@ -19,7 +19,7 @@ import org.hito.council.round.recordedvote.DisputeView;
 import org.hito.council.round.web.RoundView;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
-import org.hito.platform.CommunityCalendar;
+import org.hito.platform.community.CommunityCalendar;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 

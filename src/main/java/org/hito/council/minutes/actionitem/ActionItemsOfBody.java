@@ -13,7 +13,7 @@ import org.hito.council.session.Session;
 import org.hito.council.session.agenda.EarlierActionItems;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
-import org.hito.platform.CommunityCalendar;
+import org.hito.platform.community.CommunityCalendar;
 import org.springframework.stereotype.Component;
 
 /** Supplies a session with the status of the action items from the body's earlier sessions. */

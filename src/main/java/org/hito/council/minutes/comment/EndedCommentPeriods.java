@@ -1,7 +1,7 @@
 package org.hito.council.minutes.comment;
 
 import java.util.List;
-import org.hito.platform.CommunityCalendar;
+import org.hito.platform.community.CommunityCalendar;
 import org.springframework.stereotype.Component;
 
 /** Finds the draft minutes whose comment period has ended and that now await approval, for notifications. */

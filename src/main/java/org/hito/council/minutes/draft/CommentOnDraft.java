@@ -12,9 +12,9 @@ import org.hito.council.minutes.comment.CommentTable;
 import org.hito.council.minutes.comment.DraftAuditWriter;
 import org.hito.council.minutes.comment.DraftComment;
 import org.hito.council.minutes.comment.DraftReaders;
-import org.hito.platform.NotAllowed;
 import org.hito.platform.Permission;
-import org.hito.platform.StateConflict;
+import org.hito.platform.problem.NotAllowed;
+import org.hito.platform.problem.StateConflict;
 import org.springframework.core.annotation.Order;
 
 /**

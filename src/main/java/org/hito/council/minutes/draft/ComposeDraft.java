@@ -19,7 +19,7 @@ import org.hito.council.minutes.text.FollowUpSection;
 import org.hito.council.minutes.text.MinutesFormatter;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
-import org.hito.platform.CommunityCalendar;
+import org.hito.platform.community.CommunityCalendar;
 import org.springframework.context.MessageSource;
 import org.springframework.stereotype.Component;
 

@@ -21,7 +21,7 @@ import org.hito.council.session.attendance.AttendanceCorrections;
 import org.hito.council.session.proceedings.Attendees;
 import org.hito.platform.Ids;
 import org.hito.platform.Permission;
-import org.hito.platform.StateConflict;
+import org.hito.platform.problem.StateConflict;
 
 /** The chair or the secretary corrects one seat's attendance in draft minutes. The text that they have written is kept. */
 @CommandRoute(

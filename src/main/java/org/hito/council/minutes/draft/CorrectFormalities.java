@@ -18,7 +18,7 @@ import org.hito.council.session.Formalities;
 import org.hito.council.session.SessionType;
 import org.hito.council.session.proceedings.SessionFormalities;
 import org.hito.platform.Permission;
-import org.hito.platform.StateConflict;
+import org.hito.platform.problem.StateConflict;
 
 /** The chair or the secretary corrects the type of session or the approval of its agenda in draft minutes. */
 @CommandRoute(

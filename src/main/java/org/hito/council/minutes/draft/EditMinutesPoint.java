@@ -33,7 +33,7 @@ import org.hito.identity.PersonView;
 import org.hito.platform.CurrentUser;
 import org.hito.platform.Ids;
 import org.hito.platform.Permission;
-import org.hito.platform.StateConflict;
+import org.hito.platform.problem.StateConflict;
 import org.hito.workflow.task.command.CommandForm;
 import org.hito.workflow.task.command.CommandFormLayout;
 import org.hito.workflow.task.command.FormCommand;

@@ -10,8 +10,8 @@ import org.hito.council.minutes.DraftPoint;
 import org.hito.council.minutes.Minutes;
 import org.hito.council.minutes.MinutesContext;
 import org.hito.council.minutes.RewordMinutes;
-import org.hito.platform.BadInput;
 import org.hito.platform.Permission;
+import org.hito.platform.problem.BadInput;
 
 /**
  * The command that moves an agenda item to another position in draft minutes. The item keeps its agenda number. A

@@ -19,10 +19,10 @@ import org.hito.council.round.RoundList;
 import org.hito.council.session.SessionReader;
 import org.hito.initiative.Initiatives;
 import org.hito.initiative.Team;
-import org.hito.platform.AsOfTime;
 import org.hito.platform.CurrentUser;
-import org.hito.platform.NotAllowed;
-import org.hito.platform.NotFound;
+import org.hito.platform.past.AsOfTime;
+import org.hito.platform.problem.NotAllowed;
+import org.hito.platform.problem.NotFound;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 

@@ -5,7 +5,7 @@ import java.util.Set;
 import java.util.UUID;
 import org.hito.council.minutes.actionitem.ActionItem;
 import org.hito.council.minutes.actionitem.ReportActionItem;
-import org.hito.platform.CommunityCalendar;
+import org.hito.platform.community.CommunityCalendar;
 import org.hito.workflow.task.TaskScope;
 import org.hito.workflow.task.TaskScopes;
 import org.hito.workflow.task.TaskSubjects;

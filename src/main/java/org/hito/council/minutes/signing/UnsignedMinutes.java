@@ -8,8 +8,8 @@ import org.hito.council.minutes.MinutesOnAgenda;
 import org.hito.council.minutes.MinutesStatus;
 import org.hito.council.minutes.MinutesTable;
 import org.hito.council.minutes.draft.MinutesDraftService;
-import org.hito.platform.CommunityCalendar;
-import org.hito.platform.WorkingDays;
+import org.hito.platform.community.CommunityCalendar;
+import org.hito.platform.community.WorkingDays;
 import org.springframework.stereotype.Component;
 
 /** Finds the minutes that have waited too long for the chair's approval or for a signature, for reminders. */

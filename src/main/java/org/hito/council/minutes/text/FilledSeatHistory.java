@@ -16,8 +16,8 @@ import org.hito.audit.HistoryEntry;
 import org.hito.audit.HistoryQuery;
 import org.hito.council.CouncilAuditEvents;
 import org.hito.council.session.Session;
-import org.hito.platform.PageLimit;
-import org.hito.platform.PageOf;
+import org.hito.platform.sql.PageLimit;
+import org.hito.platform.sql.PageOf;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 

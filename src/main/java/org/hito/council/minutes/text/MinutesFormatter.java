@@ -15,7 +15,7 @@ import org.hito.council.minutes.MinutesText.Fact;
 import org.hito.council.minutes.MinutesText.Part;
 import org.hito.council.minutes.MinutesText.Table;
 import org.hito.council.rule.RuleMessage;
-import org.hito.platform.CommunityCalendar;
+import org.hito.platform.community.CommunityCalendar;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;
 

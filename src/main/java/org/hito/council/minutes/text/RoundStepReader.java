@@ -12,8 +12,8 @@ import org.hito.council.item.Item;
 import org.hito.council.minutes.text.MinutesSources.Step;
 import org.hito.council.round.Round;
 import org.hito.council.rule.RuleMessage;
-import org.hito.platform.PageLimit;
-import org.hito.platform.PageOf;
+import org.hito.platform.sql.PageLimit;
+import org.hito.platform.sql.PageOf;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 

@@ -17,7 +17,7 @@ import org.hito.council.session.Session;
 import org.hito.council.session.SessionSeat;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
-import org.hito.platform.CommunityCalendar;
+import org.hito.platform.community.CommunityCalendar;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 

@@ -25,7 +25,7 @@ import org.hito.council.minutes.draft.DraftId;
 import org.hito.council.minutes.draft.MinutesDraftService;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
-import org.hito.platform.CommunityCalendar;
+import org.hito.platform.community.CommunityCalendar;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;

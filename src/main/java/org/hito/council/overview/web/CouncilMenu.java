@@ -3,8 +3,8 @@ package org.hito.council.overview.web;
 import java.util.Objects;
 import org.hito.initiative.page.InitiativeSection;
 import org.hito.initiative.page.SectionPage;
-import org.hito.platform.MenuEntry;
-import org.hito.platform.MenuSection;
+import org.hito.platform.layout.MenuEntry;
+import org.hito.platform.layout.MenuSection;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 

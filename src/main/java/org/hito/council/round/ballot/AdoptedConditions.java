@@ -17,7 +17,7 @@ import org.hito.council.rule.BallotsShown;
 import org.hito.form.FormOption;
 import org.hito.form.FormSchema;
 import org.hito.platform.CurrentUser;
-import org.hito.platform.web.DateFormatter;
+import org.hito.platform.i18n.DateFormatter;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;

@@ -15,7 +15,7 @@ import org.hito.council.round.RoundWriter;
 import org.hito.council.round.SessionLookup;
 import org.hito.council.rule.Outcome;
 import org.hito.council.rule.Vote;
-import org.hito.platform.WorkingDays;
+import org.hito.platform.community.WorkingDays;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;

@@ -9,7 +9,7 @@ import org.hito.council.round.Round;
 import org.hito.council.round.RoundContext;
 import org.hito.council.round.SessionLookup;
 import org.hito.platform.Permission;
-import org.hito.platform.StateConflict;
+import org.hito.platform.problem.StateConflict;
 
 /** A member who is present objects to an approval by consent, without giving reasons. The ordinary vote then goes on. */
 @CommandRoute(

@@ -15,7 +15,7 @@ import org.hito.council.round.SessionLookup;
 import org.hito.council.rule.Outcome;
 import org.hito.council.rule.Vote;
 import org.hito.platform.Permission;
-import org.hito.platform.StateConflict;
+import org.hito.platform.problem.StateConflict;
 
 /** The chair proposes to treat the session's open agenda item as approved, unless a member objects in time. */
 @CommandRoute(

@@ -13,7 +13,7 @@ import org.hito.council.round.RoundContext;
 import org.hito.council.round.RoundProcess;
 import org.hito.council.round.RoundWriter;
 import org.hito.platform.Permission;
-import org.hito.platform.StateConflict;
+import org.hito.platform.problem.StateConflict;
 import org.springframework.context.ApplicationEventPublisher;
 
 /**

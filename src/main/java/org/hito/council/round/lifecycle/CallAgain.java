@@ -4,7 +4,7 @@ import java.util.UUID;
 import org.hito.council.round.CouncilAuditWriter;
 import org.hito.council.round.Round;
 import org.hito.council.round.RoundTable;
-import org.hito.platform.NotFound;
+import org.hito.platform.problem.NotFound;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;

@@ -12,7 +12,7 @@ import org.hito.council.round.RoundTable;
 import org.hito.council.round.RoundWriter;
 import org.hito.initiative.event.InitiativeClosed;
 import org.hito.initiative.event.InitiativeResumed;
-import org.hito.platform.WorkingDays;
+import org.hito.platform.community.WorkingDays;
 import org.springframework.context.event.EventListener;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;

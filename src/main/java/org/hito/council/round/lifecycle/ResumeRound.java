@@ -8,7 +8,7 @@ import org.hito.council.round.RoundContext;
 import org.hito.council.round.RoundProcess;
 import org.hito.council.round.SessionLookup;
 import org.hito.platform.Permission;
-import org.hito.platform.StateConflict;
+import org.hito.platform.problem.StateConflict;
 
 /**
  * The command with which a council's chair resumes an adjourned vote, without waiting for a date that was set. This

@@ -11,7 +11,7 @@ import org.hito.council.round.Round;
 import org.hito.council.round.RoundStatus;
 import org.hito.council.round.RoundTable;
 import org.hito.council.rule.Outcome;
-import org.hito.platform.Rows;
+import org.hito.platform.sql.Rows;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 

@@ -8,7 +8,7 @@ import org.hito.council.round.Round;
 import org.hito.council.round.RoundProcess;
 import org.hito.council.round.RoundTable;
 import org.hito.council.round.RoundWriter;
-import org.hito.platform.StateConflict;
+import org.hito.platform.problem.StateConflict;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 

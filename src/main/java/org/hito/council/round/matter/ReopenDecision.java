@@ -15,7 +15,7 @@ import org.hito.council.round.RoundContext;
 import org.hito.council.round.RoundList;
 import org.hito.council.round.RoundStatus;
 import org.hito.platform.Permission;
-import org.hito.platform.StateConflict;
+import org.hito.platform.problem.StateConflict;
 import org.springframework.http.HttpStatus;
 
 /**

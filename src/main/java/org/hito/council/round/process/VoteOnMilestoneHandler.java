@@ -21,7 +21,7 @@ import org.hito.council.rule.Vote;
 import org.hito.form.FieldError;
 import org.hito.form.FormOption;
 import org.hito.form.FormSchema;
-import org.hito.platform.CommunityCalendar;
+import org.hito.platform.community.CommunityCalendar;
 import org.hito.workflow.task.TaskFacts;
 import org.hito.workflow.task.form.FormHandler;
 import org.springframework.context.MessageSource;

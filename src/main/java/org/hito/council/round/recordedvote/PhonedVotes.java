@@ -13,7 +13,7 @@ import org.hito.council.round.RollSeat;
 import org.hito.council.round.Round;
 import org.hito.council.round.RoundWriter;
 import org.hito.council.rule.Vote;
-import org.hito.platform.Rows;
+import org.hito.platform.sql.Rows;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;

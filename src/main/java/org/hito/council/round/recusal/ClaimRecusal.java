@@ -10,9 +10,9 @@ import org.hito.council.round.Round;
 import org.hito.council.round.RoundContext;
 import org.hito.council.round.RoundPermissions;
 import org.hito.council.round.RoundWriter;
-import org.hito.platform.NotFound;
 import org.hito.platform.Permission;
-import org.hito.platform.StateConflict;
+import org.hito.platform.problem.NotFound;
+import org.hito.platform.problem.StateConflict;
 import org.springframework.stereotype.Component;
 
 /**

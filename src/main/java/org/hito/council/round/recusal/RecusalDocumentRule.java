@@ -4,7 +4,7 @@ import org.hito.council.round.RoundAccess;
 import org.hito.document.DocumentView;
 import org.hito.initiative.InitiativeAccess.Sight;
 import org.hito.initiative.document.DocumentReadRule;
-import org.hito.platform.NotAllowed;
+import org.hito.platform.problem.NotAllowed;
 import org.springframework.core.annotation.Order;
 import org.springframework.stereotype.Component;
 

@@ -15,8 +15,8 @@ import org.hito.council.round.Round;
 import org.hito.council.round.RoundContext;
 import org.hito.council.round.RoundWriter;
 import org.hito.platform.Ids;
-import org.hito.platform.NotAllowed;
 import org.hito.platform.Permission;
+import org.hito.platform.problem.NotAllowed;
 
 /**
  * The command with which a council member declares a conflict of interest in an open or adjourned vote. The member's seat then no longer

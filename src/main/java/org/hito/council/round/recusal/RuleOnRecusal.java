@@ -20,10 +20,10 @@ import org.hito.council.round.RoundContextLoader;
 import org.hito.council.round.RoundPermissions;
 import org.hito.council.round.RoundWriter;
 import org.hito.platform.Ids;
-import org.hito.platform.NotAllowed;
-import org.hito.platform.NotFound;
 import org.hito.platform.Permission;
-import org.hito.platform.StateConflict;
+import org.hito.platform.problem.NotAllowed;
+import org.hito.platform.problem.NotFound;
+import org.hito.platform.problem.StateConflict;
 import org.jspecify.annotations.Nullable;
 
 /**

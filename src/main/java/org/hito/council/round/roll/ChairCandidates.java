@@ -15,7 +15,7 @@ import org.hito.council.item.Item;
 import org.hito.council.rule.Choice;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
-import org.hito.platform.CommunityCalendar;
+import org.hito.platform.community.CommunityCalendar;
 import org.springframework.stereotype.Component;
 
 /** Decides who can still be elected chair: a candidate needs a seat in the body and an active account that may vote. */

@@ -11,7 +11,7 @@ import org.hito.council.round.RollSeat;
 import org.hito.council.round.Round;
 import org.hito.council.round.RoundPermissions;
 import org.hito.identity.PersonView;
-import org.hito.platform.CommunityCalendar;
+import org.hito.platform.community.CommunityCalendar;
 
 /** Shows the objections of one round as the current user may see them. */
 record ObjectionViews(Round round, RoundPermissions reader, Map<UUID, PersonView> people, CommunityCalendar calendar) {

@@ -15,7 +15,7 @@ import org.hito.form.FormView;
 import org.hito.platform.AfterRequest;
 import org.hito.platform.CurrentUser;
 import org.hito.platform.Ids;
-import org.hito.platform.StateConflict;
+import org.hito.platform.problem.StateConflict;
 import org.hito.workflow.engine.ModelFailure;
 import org.hito.workflow.task.form.TypedForm;
 import org.springframework.context.MessageSource;

@@ -11,7 +11,7 @@ import org.hito.council.round.RollSeat;
 import org.hito.council.round.Round;
 import org.hito.council.round.RoundPermissions;
 import org.hito.identity.PersonView;
-import org.hito.platform.CommunityCalendar;
+import org.hito.platform.community.CommunityCalendar;
 import org.jspecify.annotations.Nullable;
 
 /** Builds the views of a round's seats and ballots for one user. */

@@ -20,7 +20,7 @@ import org.hito.council.session.SessionTable;
 import org.hito.council.session.SessionWriter;
 import org.hito.platform.Ids;
 import org.hito.platform.Permission;
-import org.hito.platform.StateConflict;
+import org.hito.platform.problem.StateConflict;
 import org.hito.workflow.task.pending.InAppNotifications;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.core.annotation.Order;

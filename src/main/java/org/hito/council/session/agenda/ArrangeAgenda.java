@@ -31,7 +31,7 @@ import org.hito.council.session.SessionContext;
 import org.hito.council.session.SessionWriter;
 import org.hito.form.FieldError;
 import org.hito.platform.Permission;
-import org.hito.platform.StateConflict;
+import org.hito.platform.problem.StateConflict;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;

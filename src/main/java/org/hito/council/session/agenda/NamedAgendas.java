@@ -11,7 +11,7 @@ import org.hito.audit.AuditStream;
 import org.hito.council.CouncilAuditEvents;
 import org.hito.council.session.agenda.DefaultAgendas.AgendaTemplate;
 import org.hito.platform.Ids;
-import org.hito.platform.NotFound;
+import org.hito.platform.problem.NotFound;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;

@@ -4,12 +4,12 @@ import java.time.Clock;
 import java.time.Instant;
 import java.time.LocalDate;
 import org.hito.council.rule.CouncilRule;
-import org.hito.platform.CommunityCalendar;
-import org.hito.platform.NotAllowed;
 import org.hito.platform.Permission;
-import org.hito.platform.StateConflict;
-import org.hito.platform.WorkingDays;
-import org.hito.platform.web.DateFormatter;
+import org.hito.platform.community.CommunityCalendar;
+import org.hito.platform.community.WorkingDays;
+import org.hito.platform.i18n.DateFormatter;
+import org.hito.platform.problem.NotAllowed;
+import org.hito.platform.problem.StateConflict;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 

@@ -13,8 +13,8 @@ import org.hito.council.session.Session;
 import org.hito.council.session.SessionAuditWriter;
 import org.hito.council.session.SessionContext;
 import org.hito.council.session.SessionId;
-import org.hito.platform.NotFound;
 import org.hito.platform.Permission;
+import org.hito.platform.problem.NotFound;
 
 /** Removes a file from an agenda point that has not been taken up. */
 @CommandRoute(

@@ -19,9 +19,9 @@ import org.hito.council.session.SessionStatus;
 import org.hito.council.session.officer.OfficerSuccession;
 import org.hito.council.session.officer.SessionOfficers;
 import org.hito.identity.PersonView;
-import org.hito.platform.BadInput;
 import org.hito.platform.Permission;
-import org.hito.platform.StateConflict;
+import org.hito.platform.problem.BadInput;
+import org.hito.platform.problem.StateConflict;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.annotation.Order;
 

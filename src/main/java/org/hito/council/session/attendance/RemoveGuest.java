@@ -10,8 +10,8 @@ import org.hito.council.session.PointContext;
 import org.hito.council.session.SessionAuditWriter;
 import org.hito.council.session.SessionContext;
 import org.hito.council.session.SessionId;
-import org.hito.platform.NotFound;
 import org.hito.platform.Permission;
+import org.hito.platform.problem.NotFound;
 
 /** Withdraws a guest's invitation, for as long as guests can be invited to the point. */
 @CommandRoute(

@@ -13,8 +13,8 @@ import org.hito.council.session.Session;
 import org.hito.council.session.SessionAuditWriter;
 import org.hito.council.session.SessionContext;
 import org.hito.council.session.SessionStatus;
-import org.hito.platform.NotAllowed;
 import org.hito.platform.Permission;
+import org.hito.platform.problem.NotAllowed;
 import org.springframework.core.annotation.Order;
 
 /** The holder of a seat sends apologies before a session begins, or withdraws them. */

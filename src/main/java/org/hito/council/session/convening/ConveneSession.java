@@ -26,7 +26,7 @@ import org.hito.council.session.agenda.NewMatter;
 import org.hito.council.session.agenda.NoticePeriod;
 import org.hito.council.session.agenda.SessionTexts;
 import org.hito.platform.CurrentUser;
-import org.hito.platform.StateConflict;
+import org.hito.platform.problem.StateConflict;
 import org.hito.workflow.task.pending.InAppNotifications;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.ApplicationEventPublisher;

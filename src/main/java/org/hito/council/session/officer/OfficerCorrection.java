@@ -13,7 +13,7 @@ import org.hito.council.session.OfficerTerm;
 import org.hito.council.session.Officers;
 import org.hito.council.session.Session;
 import org.hito.council.session.SessionSeat;
-import org.hito.platform.StateConflict;
+import org.hito.platform.problem.StateConflict;
 import org.jspecify.annotations.Nullable;
 
 /**

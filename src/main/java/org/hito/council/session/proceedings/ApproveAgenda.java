@@ -6,7 +6,7 @@ import org.hito.command.None;
 import org.hito.council.session.SessionContext;
 import org.hito.council.session.SessionStatus;
 import org.hito.platform.Permission;
-import org.hito.platform.StateConflict;
+import org.hito.platform.problem.StateConflict;
 
 /** The chair or the secretary records that those present approved the agenda. */
 @CommandRoute(

@@ -23,9 +23,9 @@ import org.hito.council.session.SessionProcess;
 import org.hito.council.session.SessionRoles;
 import org.hito.council.session.SessionWriter;
 import org.hito.council.session.ShownHand;
-import org.hito.platform.NotAllowed;
 import org.hito.platform.Permission;
-import org.hito.platform.StateConflict;
+import org.hito.platform.problem.NotAllowed;
+import org.hito.platform.problem.StateConflict;
 import org.springframework.core.annotation.Order;
 
 /**

@@ -12,9 +12,9 @@ import org.hito.council.body.Bodies;
 import org.hito.council.body.Seat;
 import org.hito.council.round.recusal.EarlyRecusals;
 import org.hito.council.session.PointContext;
-import org.hito.platform.NotAllowed;
 import org.hito.platform.Permission;
-import org.hito.platform.StateConflict;
+import org.hito.platform.problem.NotAllowed;
+import org.hito.platform.problem.StateConflict;
 import org.springframework.core.annotation.Order;
 
 /** A member declares a conflict of interest in an agenda item before the session takes it up. */

@@ -14,9 +14,9 @@ import org.hito.council.session.SessionAuditWriter;
 import org.hito.council.session.SessionSeat;
 import org.hito.council.session.SessionTextRequest;
 import org.hito.council.session.SessionWriter;
-import org.hito.platform.NotAllowed;
 import org.hito.platform.Permission;
-import org.hito.platform.StateConflict;
+import org.hito.platform.problem.NotAllowed;
+import org.hito.platform.problem.StateConflict;
 import org.springframework.core.annotation.Order;
 
 /**

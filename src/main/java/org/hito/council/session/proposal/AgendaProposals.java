@@ -11,7 +11,7 @@ import java.util.stream.Collectors;
 import org.hito.council.round.RoundClosed;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
-import org.hito.platform.Rows;
+import org.hito.platform.sql.Rows;
 import org.springframework.context.event.EventListener;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;

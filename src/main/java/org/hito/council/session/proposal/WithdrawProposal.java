@@ -16,9 +16,9 @@ import org.hito.council.CouncilAuditEvents;
 import org.hito.council.item.Item;
 import org.hito.council.round.RoundAccess;
 import org.hito.platform.CurrentUser;
-import org.hito.platform.NotAllowed;
 import org.hito.platform.Permission;
-import org.hito.platform.StateConflict;
+import org.hito.platform.problem.NotAllowed;
+import org.hito.platform.problem.StateConflict;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
 

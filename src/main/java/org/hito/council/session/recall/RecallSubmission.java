@@ -20,9 +20,9 @@ import org.hito.council.round.matter.RecalledRounds;
 import org.hito.council.round.matter.RoundRecalled;
 import org.hito.initiative.Initiatives;
 import org.hito.platform.CurrentUser;
-import org.hito.platform.NotAllowed;
 import org.hito.platform.Permission;
-import org.hito.platform.StateConflict;
+import org.hito.platform.problem.NotAllowed;
+import org.hito.platform.problem.StateConflict;
 import org.hito.workflow.task.pending.InAppNotifications;
 import org.springframework.context.ApplicationEventPublisher;
 

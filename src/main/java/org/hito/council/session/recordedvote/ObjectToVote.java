@@ -19,7 +19,7 @@ import org.hito.council.round.recordedvote.Objections;
 import org.hito.council.round.recordedvote.PhonedVotes;
 import org.hito.council.round.recordedvote.PhonedVotes.PhonedVote;
 import org.hito.platform.Permission;
-import org.hito.platform.StateConflict;
+import org.hito.platform.problem.StateConflict;
 
 /**
  * A member objects to a vote that was recorded for her. While the round is open, her vote by phone then does not count. For

@@ -27,10 +27,10 @@ import org.hito.council.session.SessionAccess;
 import org.hito.form.FieldError;
 import org.hito.form.FormOption;
 import org.hito.platform.Ids;
-import org.hito.platform.NotAllowed;
-import org.hito.platform.NotFound;
 import org.hito.platform.Permission;
-import org.hito.platform.StateConflict;
+import org.hito.platform.problem.NotAllowed;
+import org.hito.platform.problem.NotFound;
+import org.hito.platform.problem.StateConflict;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -28,7 +28,7 @@ import org.hito.council.session.proceedings.SessionClosed;
 import org.hito.identity.AccountMail;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
-import org.hito.platform.CommunityCalendar;
+import org.hito.platform.community.CommunityCalendar;
 import org.hito.workflow.task.pending.InAppNotifications;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.event.EventListener;

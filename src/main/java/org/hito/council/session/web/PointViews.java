@@ -38,7 +38,7 @@ import org.hito.council.session.ShownHand;
 import org.hito.council.session.attendance.Guest;
 import org.hito.council.session.attendance.GuestsAndApologies;
 import org.hito.identity.PersonView;
-import org.hito.platform.CommunityCalendar;
+import org.hito.platform.community.CommunityCalendar;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;

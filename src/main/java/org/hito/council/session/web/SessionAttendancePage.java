@@ -12,7 +12,7 @@ import org.hito.council.session.process.RecordAttendance;
 import org.hito.platform.AfterRequest;
 import org.hito.platform.EnumParser;
 import org.hito.platform.Ids;
-import org.hito.platform.StateConflict;
+import org.hito.platform.problem.StateConflict;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Controller;

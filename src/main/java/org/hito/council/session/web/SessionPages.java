@@ -14,7 +14,7 @@ import org.hito.council.session.attendance.TakeAttendance;
 import org.hito.council.session.officer.SessionOfficers;
 import org.hito.council.session.recordedvote.RecordedHands;
 import org.hito.platform.Ids;
-import org.hito.platform.web.DateFormatter;
+import org.hito.platform.i18n.DateFormatter;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;

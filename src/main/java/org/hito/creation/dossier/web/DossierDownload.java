@@ -6,7 +6,7 @@ import org.hito.creation.dossier.VisibleDossiers;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.Phase;
 import org.hito.platform.Ids;
-import org.hito.platform.web.GeneratedFile;
+import org.hito.platform.download.GeneratedFile;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.MediaType;
 import org.springframework.http.ResponseEntity;

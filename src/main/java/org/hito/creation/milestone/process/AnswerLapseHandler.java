@@ -7,7 +7,7 @@ import org.hito.creation.milestone.ReopenMilestone;
 import org.hito.creation.milestone.ReturnedMilestoneLoader;
 import org.hito.creation.phase.ReopenedMilestones;
 import org.hito.creation.phase.Reopening;
-import org.hito.platform.Excerpts;
+import org.hito.platform.text.Excerpts;
 import org.hito.workflow.task.TaskFacts;
 import org.hito.workflow.task.form.FormHandler;
 import org.hito.workflow.task.form.FormPrefill;

@@ -8,7 +8,7 @@ import org.hito.creation.phase.PhaseModels;
 import org.hito.creation.phase.ReopenedMilestones;
 import org.hito.creation.phase.Reopening;
 import org.hito.initiative.TeamRole;
-import org.hito.platform.WorkingDays;
+import org.hito.platform.community.WorkingDays;
 import org.hito.workflow.task.TaskScope;
 import org.hito.workflow.task.TaskScopes;
 import org.springframework.stereotype.Component;

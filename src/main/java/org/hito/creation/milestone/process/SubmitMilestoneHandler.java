@@ -6,7 +6,7 @@ import java.util.function.Supplier;
 import org.hito.creation.gap.RecheckGaps;
 import org.hito.creation.milestone.SubmissionSummaryDraft;
 import org.hito.creation.phase.PhaseModels;
-import org.hito.platform.PlausibilityWarnings;
+import org.hito.platform.problem.PlausibilityWarnings;
 import org.hito.workflow.task.TaskFacts;
 import org.hito.workflow.task.form.FormHandler;
 import org.hito.workflow.task.form.FormPrefill;

@@ -21,9 +21,9 @@ import org.hito.initiative.Milestone;
 import org.hito.initiative.Team;
 import org.hito.initiative.schedule.PlanChanges;
 import org.hito.initiative.schedule.PlanChanges.PlanChange;
-import org.hito.platform.CommunityCalendar;
-import org.hito.platform.NotFound;
+import org.hito.platform.community.CommunityCalendar;
 import org.hito.platform.past.AsOfReader;
+import org.hito.platform.problem.NotFound;
 import org.springframework.stereotype.Component;
 
 /** Builds the {@link InitiativeJson} of an initiative, limited to what the current user may see. */

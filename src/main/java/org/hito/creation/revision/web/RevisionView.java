@@ -10,7 +10,7 @@ import org.hito.creation.revision.RevisionGrounds;
 import org.hito.creation.revision.RevisionSteps;
 import org.hito.creation.revision.RevisionSubmission;
 import org.hito.creation.revision.StrategyRevision;
-import org.hito.platform.ProblemException;
+import org.hito.platform.problem.ProblemException;
 import org.hito.workflow.draft.FormDraftView;
 import org.jspecify.annotations.Nullable;
 

@@ -6,7 +6,7 @@ import org.hito.dashboard.calendar.CalendarFeed;
 import org.hito.identity.token.CalendarFeedTokens;
 import org.hito.platform.ActingUser;
 import org.hito.platform.CurrentUser;
-import org.hito.platform.NotFound;
+import org.hito.platform.problem.NotFound;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.http.CacheControl;
 import org.springframework.http.MediaType;

@@ -2,8 +2,8 @@ package org.hito.dashboard.departure.web;
 
 import io.swagger.v3.oas.annotations.Operation;
 import org.hito.dashboard.departure.SimulateDeparture;
-import org.hito.platform.BadInput;
 import org.hito.platform.Ids;
+import org.hito.platform.problem.BadInput;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RequestParam;

@@ -7,7 +7,7 @@ import java.util.Locale;
 import java.util.Objects;
 import org.hito.dashboard.help.Guide;
 import org.hito.initiative.Phase;
-import org.hito.platform.web.SearchableMessageSource;
+import org.hito.platform.i18n.SearchableMessageSource;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;

@@ -4,7 +4,7 @@ import io.swagger.v3.oas.annotations.Operation;
 import org.hito.dashboard.report.AchievementLoader;
 import org.hito.dashboard.report.ReportAchievements;
 import org.hito.initiative.list.InitiativeFilterParams;
-import org.hito.platform.CommunityCalendar;
+import org.hito.platform.community.CommunityCalendar;
 import org.hito.platform.lock.HeavyRead;
 import org.springdoc.core.annotations.ParameterObject;
 import org.springframework.web.bind.annotation.GetMapping;

@@ -1,7 +1,7 @@
 package org.hito.dashboard.timeline.web;
 
 import org.hito.dashboard.timeline.CouncilOutlook;
-import org.hito.platform.PageLimit;
+import org.hito.platform.sql.PageLimit;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;

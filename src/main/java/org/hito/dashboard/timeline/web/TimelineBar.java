@@ -10,7 +10,7 @@ import org.hito.dashboard.timeline.MilestoneForecaster.MilestoneForecast;
 import org.hito.dashboard.timeline.Timeline.Line;
 import org.hito.initiative.InitiativeStatus;
 import org.hito.initiative.Phase;
-import org.hito.platform.CommunityCalendar;
+import org.hito.platform.community.CommunityCalendar;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -24,8 +24,8 @@ import org.hito.identity.PersonView;
 import org.hito.initiative.Initiatives;
 import org.hito.initiative.closure.ClosureOutcome;
 import org.hito.initiative.closure.ClosureOutcomes;
-import org.hito.platform.CommunityCalendar;
 import org.hito.platform.Ids;
+import org.hito.platform.community.CommunityCalendar;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 

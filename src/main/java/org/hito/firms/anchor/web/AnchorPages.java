@@ -12,7 +12,7 @@ import org.hito.identity.People;
 import org.hito.initiative.Initiatives;
 import org.hito.initiative.page.InitiativeFrames;
 import org.hito.platform.Ids;
-import org.hito.platform.web.ListExport;
+import org.hito.platform.download.ListExport;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
 import org.springframework.web.bind.annotation.GetMapping;

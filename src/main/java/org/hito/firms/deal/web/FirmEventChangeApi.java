@@ -4,7 +4,7 @@ import io.swagger.v3.oas.annotations.Operation;
 import org.hito.firms.event.FirmEventChange;
 import org.hito.firms.event.FirmEventChanges;
 import org.hito.firms.event.FirmEvents;
-import org.hito.platform.PageOf;
+import org.hito.platform.sql.PageOf;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RestController;

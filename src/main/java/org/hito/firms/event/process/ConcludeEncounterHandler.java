@@ -8,7 +8,7 @@ import org.hito.firms.event.FirmEvents;
 import org.hito.firms.event.process.ConcludeEncounterForm.Held;
 import org.hito.form.FieldError;
 import org.hito.form.FormOption;
-import org.hito.platform.CommunityCalendar;
+import org.hito.platform.community.CommunityCalendar;
 import org.hito.workflow.task.TaskFacts;
 import org.hito.workflow.task.form.Answers;
 import org.hito.workflow.task.form.FormHandler;

@@ -13,7 +13,7 @@ import org.hito.command.FormVersions;
 import org.hito.command.Target;
 import org.hito.identity.IdentityAuditEvents;
 import org.hito.identity.community.CommunitySettingEditor;
-import org.hito.platform.BadInput;
+import org.hito.platform.problem.BadInput;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
 import org.springframework.util.MultiValueMap;

@@ -7,7 +7,7 @@ import org.hito.identity.PersonView;
 import org.hito.identity.passkey.PasskeyOrigin;
 import org.hito.identity.passkey.Passkeys;
 import org.hito.identity.passkey.WebAuthnCeremony;
-import org.hito.platform.BadInput;
+import org.hito.platform.problem.BadInput;
 import org.springframework.security.web.webauthn.api.AuthenticatorAssertionResponse;
 import org.springframework.security.web.webauthn.api.AuthenticatorAttestationResponse;
 import org.springframework.security.web.webauthn.api.PublicKeyCredential;

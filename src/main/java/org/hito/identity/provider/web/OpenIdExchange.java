@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.hito.identity.IdentityChecks;
 import org.hito.identity.provider.VerifiedAccount;
-import org.hito.platform.NotFound;
+import org.hito.platform.problem.NotFound;
 import org.springframework.boot.security.oauth2.client.autoconfigure.ConditionalOnOAuth2ClientRegistrationProperties;
 import org.springframework.security.core.Authentication;
 import org.springframework.security.oauth2.client.authentication.OAuth2LoginAuthenticationToken;

@@ -20,7 +20,7 @@ import org.hito.identity.signin.SignIn;
 import org.hito.identity.web.ReturnPath;
 import org.hito.identity.web.Sessions;
 import org.hito.platform.CurrentUser;
-import org.hito.platform.StateConflict;
+import org.hito.platform.problem.StateConflict;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

@@ -1,6 +1,6 @@
 package org.hito.integration.table.web;
 
-import static org.hito.platform.web.ExpensiveExport.Allowance.LIVE_TABLES;
+import static org.hito.platform.download.ExpensiveExport.Allowance.LIVE_TABLES;
 
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.media.Content;
@@ -20,16 +20,16 @@ import org.hito.integration.table.LiveTableCatalogue;
 import org.hito.integration.table.LiveTableFileWriter;
 import org.hito.integration.table.LiveTableReader;
 import org.hito.integration.table.TableDescription;
-import org.hito.platform.BadInput;
-import org.hito.platform.CommunityCalendar;
 import org.hito.platform.Ids;
-import org.hito.platform.PageLimit;
-import org.hito.platform.PageOf;
-import org.hito.platform.web.ApiSubject;
-import org.hito.platform.web.ApiTag;
-import org.hito.platform.web.ExpensiveExport;
+import org.hito.platform.community.CommunityCalendar;
+import org.hito.platform.download.ExpensiveExport;
+import org.hito.platform.download.XlsxSheet;
+import org.hito.platform.openapi.ApiSubject;
+import org.hito.platform.openapi.ApiTag;
+import org.hito.platform.problem.BadInput;
+import org.hito.platform.sql.PageLimit;
+import org.hito.platform.sql.PageOf;
 import org.hito.platform.web.RequestPaths;
-import org.hito.platform.web.XlsxSheet;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpHeaders;
 import org.springframework.web.bind.annotation.GetMapping;

@@ -1,7 +1,7 @@
 package org.hito.integration.table.web;
 
-import org.hito.platform.MenuEntry;
-import org.hito.platform.MenuSection;
+import org.hito.platform.layout.MenuEntry;
+import org.hito.platform.layout.MenuSection;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 

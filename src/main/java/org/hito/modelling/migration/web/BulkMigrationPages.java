@@ -7,7 +7,7 @@ import org.hito.modelling.migration.RehearseBulkMigration;
 import org.hito.modelling.migration.StartBulkMigration;
 import org.hito.modelling.release.ModelRelease;
 import org.hito.modelling.release.ModelReleases;
-import org.hito.platform.PageLimit;
+import org.hito.platform.sql.PageLimit;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;

@@ -17,7 +17,7 @@ import org.hito.operation.continuity.BackingPreparations;
 import org.hito.operation.continuity.BackingRequest;
 import org.hito.operation.continuity.PrepareBackingEnd;
 import org.hito.platform.Ids;
-import org.hito.platform.InvalidData;
+import org.hito.platform.problem.InvalidData;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
 import org.springframework.stereotype.Controller;

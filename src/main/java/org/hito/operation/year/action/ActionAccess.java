@@ -16,10 +16,10 @@ import org.hito.operation.year.OperatingYear;
 import org.hito.operation.year.OperatingYearRepository;
 import org.hito.operation.year.YearStatus;
 import org.hito.operation.year.query.VisibleYears;
-import org.hito.platform.NotAllowed;
-import org.hito.platform.NotFound;
 import org.hito.platform.Permission;
-import org.hito.platform.StateConflict;
+import org.hito.platform.problem.NotAllowed;
+import org.hito.platform.problem.NotFound;
+import org.hito.platform.problem.StateConflict;
 import org.springframework.stereotype.Component;
 
 /** Loads an action of an initiative's annual plan for a command, and decides who may report its progress. */

@@ -8,7 +8,7 @@ import org.hito.operation.plan.YearAction;
 import org.hito.operation.year.OperatingYear;
 import org.hito.operation.year.document.YearDocument;
 import org.hito.operation.year.document.YearSubmissionTexts;
-import org.hito.platform.CommunityCalendar;
+import org.hito.platform.community.CommunityCalendar;
 import org.hito.results.start.NamedIndicator;
 import org.hito.results.start.StartingPoints;
 import org.springframework.stereotype.Component;

@@ -16,7 +16,7 @@ import org.hito.operation.year.OperatingYearRepository;
 import org.hito.operation.year.PlanActionAudit;
 import org.hito.operation.year.YearStatus;
 import org.hito.operation.year.document.YearSubmissionTexts;
-import org.hito.platform.NameNormaliser;
+import org.hito.platform.text.NameNormaliser;
 import org.hito.workflow.teamwork.DirectorTodos;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.event.EventListener;

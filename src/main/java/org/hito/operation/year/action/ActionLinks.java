@@ -15,7 +15,7 @@ import org.hito.operation.year.OperatingYearRepository;
 import org.hito.operation.year.YearAuditWriter;
 import org.hito.platform.ActingUser;
 import org.hito.platform.CurrentUser;
-import org.hito.platform.NotFound;
+import org.hito.platform.problem.NotFound;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;

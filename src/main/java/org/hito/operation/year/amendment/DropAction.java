@@ -18,8 +18,8 @@ import org.hito.operation.year.PlanActionAudit;
 import org.hito.operation.year.action.ActionAccess;
 import org.hito.operation.year.action.PlannedAction;
 import org.hito.operation.year.query.ApprovedPlans;
-import org.hito.platform.CommunityCalendar;
 import org.hito.platform.Permission;
+import org.hito.platform.community.CommunityCalendar;
 import org.springframework.http.HttpStatus;
 
 /** Drops an action from an approved plan. It stays visible, and no longer counts. */

@@ -17,9 +17,9 @@ import org.hito.operation.year.budget.AmendmentStatus;
 import org.hito.operation.year.budget.PlanComparison;
 import org.hito.operation.year.document.YearSubmissionTexts;
 import org.hito.operation.year.query.ApprovedPlans;
-import org.hito.platform.PlausibilityWarnings;
-import org.hito.platform.web.Amounts;
-import org.hito.platform.web.DateFormatter;
+import org.hito.platform.i18n.Amounts;
+import org.hito.platform.i18n.DateFormatter;
+import org.hito.platform.problem.PlausibilityWarnings;
 import org.hito.workflow.teamwork.DirectorTodos;
 import org.springframework.stereotype.Component;
 

@@ -12,7 +12,7 @@ import org.hito.council.item.FrozenDocumentRenderer;
 import org.hito.council.item.FrozenDocuments;
 import org.hito.platform.Ids;
 import org.hito.platform.RequestCache;
-import org.hito.platform.Rows;
+import org.hito.platform.sql.Rows;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.json.JsonMapper;

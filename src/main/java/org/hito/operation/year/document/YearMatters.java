@@ -3,7 +3,7 @@ package org.hito.operation.year.document;
 import java.util.Map;
 import java.util.UUID;
 import java.util.stream.Collectors;
-import org.hito.platform.Rows;
+import org.hito.platform.sql.Rows;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 

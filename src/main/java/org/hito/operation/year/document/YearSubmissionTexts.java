@@ -12,7 +12,7 @@ import org.hito.council.item.MessageLineTemplates;
 import org.hito.council.item.TitleTemplates;
 import org.hito.finance.totals.PeriodCash;
 import org.hito.operation.year.budget.PlanChange;
-import org.hito.platform.web.Amounts;
+import org.hito.platform.i18n.Amounts;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;

@@ -24,7 +24,7 @@ import org.hito.operation.year.action.ActionBaselines;
 import org.hito.operation.year.action.ContinuedProgress;
 import org.hito.operation.year.amendment.PlanEdits;
 import org.hito.operation.year.planning.YearEndReminders;
-import org.hito.platform.CommunityCalendar;
+import org.hito.platform.community.CommunityCalendar;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.stereotype.Component;

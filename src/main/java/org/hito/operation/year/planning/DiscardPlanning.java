@@ -16,7 +16,7 @@ import org.hito.operation.year.YearModel;
 import org.hito.operation.year.YearStatus;
 import org.hito.operation.year.document.YearDocuments;
 import org.hito.platform.Permission;
-import org.hito.platform.StateConflict;
+import org.hito.platform.problem.StateConflict;
 import org.hito.workflow.engine.Processes;
 
 /** Ends the planning of a year that was opened ahead and not submitted. The year begins again when this one ends, or when it is opened again. */

@@ -21,7 +21,7 @@ import org.hito.operation.year.OperatingYear;
 import org.hito.operation.year.OperatingYearRepository;
 import org.hito.operation.year.PlanActionAudit;
 import org.hito.operation.year.YearModel;
-import org.hito.platform.CommunityCalendar;
+import org.hito.platform.community.CommunityCalendar;
 import org.hito.register.RowRemoval;
 import org.hito.workflow.engine.Processes;
 import org.springframework.context.MessageSource;

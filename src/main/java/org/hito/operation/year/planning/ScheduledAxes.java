@@ -7,7 +7,7 @@ import java.util.function.BiPredicate;
 import java.util.stream.Stream;
 import org.hito.form.RowIds;
 import org.hito.operation.plan.StrategicAxis;
-import org.hito.platform.NameNormaliser;
+import org.hito.platform.text.NameNormaliser;
 import tools.jackson.databind.JsonNode;
 
 /** Finds the strategic axis of a scheduled activity, in the priorities or else in the action plan of phase III. */

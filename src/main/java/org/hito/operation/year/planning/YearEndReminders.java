@@ -28,7 +28,7 @@ import org.hito.operation.year.YearStatus;
 import org.hito.operation.year.document.YearSubmissionTexts;
 import org.hito.operation.year.document.YearView;
 import org.hito.operation.year.query.ReadYear;
-import org.hito.platform.CommunityCalendar;
+import org.hito.platform.community.CommunityCalendar;
 import org.hito.platform.scheduling.JobItem;
 import org.hito.platform.scheduling.JobItems;
 import org.hito.workflow.task.pending.InAppNotifications;

@@ -5,7 +5,7 @@ import org.camunda.bpm.engine.delegate.DelegateExecution;
 import org.camunda.bpm.engine.delegate.JavaDelegate;
 import org.hito.operation.year.lifecycle.YearLifecycle;
 import org.hito.operation.year.submission.YearSubmissions;
-import org.hito.workflow.region.ProgressReportCounter;
+import org.hito.workflow.validation.ProgressReportCounter;
 import org.springframework.stereotype.Component;
 
 /**

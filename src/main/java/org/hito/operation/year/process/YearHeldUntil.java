@@ -6,7 +6,7 @@ import java.util.UUID;
 import org.camunda.bpm.engine.delegate.DelegateExecution;
 import org.hito.initiative.Initiatives;
 import org.hito.operation.year.OperatingYearRepository;
-import org.hito.platform.CommunityCalendar;
+import org.hito.platform.community.CommunityCalendar;
 import org.hito.workflow.engine.ModelBean;
 import org.springframework.stereotype.Component;
 

@@ -13,7 +13,7 @@ import org.hito.operation.plan.ActionStatus;
 import org.hito.operation.plan.YearAction;
 import org.hito.operation.plan.YearActions;
 import org.hito.operation.year.OperatingYear;
-import org.hito.platform.CommunityCalendar;
+import org.hito.platform.community.CommunityCalendar;
 import org.springframework.stereotype.Component;
 
 /** Loads the approved annual plan by which an initiative works, or last worked, if the current user may read it. */

@@ -19,7 +19,7 @@ import org.hito.operation.year.YearStatus;
 import org.hito.operation.year.budget.ActionSpending;
 import org.hito.operation.year.budget.OtherSpending;
 import org.hito.operation.year.document.YearView;
-import org.hito.platform.CommunityCalendar;
+import org.hito.platform.community.CommunityCalendar;
 import org.hito.results.comparison.CompareFirms;
 import org.hito.results.comparison.FirmComparisonTexts;
 import org.hito.results.design.EvaluationDesigns;

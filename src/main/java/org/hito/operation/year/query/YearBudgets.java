@@ -7,7 +7,7 @@ import org.hito.operation.plan.YearActions;
 import org.hito.operation.year.OperatingYear;
 import org.hito.operation.year.budget.ActionSpending;
 import org.hito.operation.year.budget.YearBudget;
-import org.hito.platform.CommunityCalendar;
+import org.hito.platform.community.CommunityCalendar;
 import org.springframework.stereotype.Component;
 
 /** Reads a plan's costs and its expenses separately, because a report takes the costs as they were stored, and the expenses by their day. */

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.hito.operation.year.ReadableYearDeadlines;
 import org.hito.operation.year.YearDueDates;
-import org.hito.platform.CommunityCalendar;
+import org.hito.platform.community.CommunityCalendar;
 import org.hito.workflow.deadline.Deadline;
 import org.hito.workflow.deadline.DeadlineSource;
 import org.springframework.jdbc.core.simple.JdbcClient.StatementSpec;

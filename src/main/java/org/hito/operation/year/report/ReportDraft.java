@@ -8,7 +8,7 @@ import org.hito.operation.year.OperatingYearRepository;
 import org.hito.operation.year.document.YearSubmissionTexts;
 import org.hito.operation.year.document.YearView;
 import org.hito.operation.year.query.ReadYear;
-import org.hito.platform.Excerpts;
+import org.hito.platform.text.Excerpts;
 import org.springframework.stereotype.Component;
 
 /** Drafts the summary of the annual report from what was entered during the year. */

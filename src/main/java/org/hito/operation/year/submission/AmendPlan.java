@@ -13,7 +13,7 @@ import org.hito.operation.year.amendment.PlanEdits;
 import org.hito.operation.year.budget.AmendmentStatus;
 import org.hito.operation.year.query.ApprovedPlans;
 import org.hito.platform.Permission;
-import org.hito.platform.StateConflict;
+import org.hito.platform.problem.StateConflict;
 import org.jspecify.annotations.Nullable;
 
 /** Puts the changes to an approved plan before the promoter council. Work goes on while it decides. */

@@ -17,7 +17,7 @@ import org.hito.operation.year.document.YearDocument;
 import org.hito.operation.year.planning.DiscardPlanning;
 import org.hito.operation.year.planning.PlanNextYear;
 import org.hito.operation.year.submission.AmendPlan;
-import org.hito.platform.PageLimit;
+import org.hito.platform.sql.PageLimit;
 import org.hito.results.design.DesignEvaluation;
 import org.hito.workflow.task.MyTasks;
 import org.springframework.stereotype.Component;

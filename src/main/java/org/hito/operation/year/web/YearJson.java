@@ -11,7 +11,7 @@ import org.hito.operation.plan.YearAction;
 import org.hito.operation.year.OperatingYear;
 import org.hito.operation.year.UnfinishedPredecessors;
 import org.hito.operation.year.YearStatus;
-import org.hito.platform.CommunityCalendar;
+import org.hito.platform.community.CommunityCalendar;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,7 +1,7 @@
 package org.hito.operation.year.web;
 
 import java.beans.PropertyEditorSupport;
-import org.hito.platform.NotFound;
+import org.hito.platform.problem.NotFound;
 
 /** Parses a year or document number in a path. A value that is not a number gives 404. */
 final class YearNumberEditor extends PropertyEditorSupport {

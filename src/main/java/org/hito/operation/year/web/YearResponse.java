@@ -3,7 +3,7 @@ package org.hito.operation.year.web;
 import org.hito.command.ApiView;
 import org.hito.operation.plan.YearActions;
 import org.hito.operation.year.OperatingYear;
-import org.hito.platform.CommunityCalendar;
+import org.hito.platform.community.CommunityCalendar;
 import org.springframework.stereotype.Component;
 
 /** Builds the API response of commands on an operating year. */

@@ -15,7 +15,7 @@ import org.hito.organisation.contact.ConsentWay;
 import org.hito.organisation.contact.Contact;
 import org.hito.organisation.contact.ContactPerson;
 import org.hito.organisation.contact.ContactPurpose;
-import org.hito.platform.CommunityCalendar;
+import org.hito.platform.community.CommunityCalendar;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;

@@ -12,7 +12,7 @@ import org.hito.initiative.Initiatives;
 import org.hito.organisation.enrolment.Eligibility;
 import org.hito.organisation.enrolment.Enrolment;
 import org.hito.organisation.enrolment.EnrolmentStatus;
-import org.hito.platform.CommunityCalendar;
+import org.hito.platform.community.CommunityCalendar;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;

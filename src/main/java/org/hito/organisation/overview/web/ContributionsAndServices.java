@@ -13,7 +13,7 @@ import org.hito.organisation.register.OrganisationProfileSource.Section;
 import org.hito.organisation.register.OrganisationProfileSource.Topic;
 import org.hito.organisation.register.ParticipantRegister;
 import org.hito.organisation.register.ServiceHistory;
-import org.hito.platform.PageOf;
+import org.hito.platform.sql.PageOf;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;

@@ -3,7 +3,7 @@ package org.hito.organisation.register.web;
 import org.hito.organisation.register.ActorKind;
 import org.hito.organisation.register.OrganisationFilter;
 import org.hito.organisation.register.Organisations;
-import org.hito.platform.PageLimit;
+import org.hito.platform.sql.PageLimit;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;

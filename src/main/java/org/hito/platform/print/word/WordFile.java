@@ -14,8 +14,8 @@ import java.util.zip.ZipOutputStream;
 import org.apache.poi.ooxml.POIXMLProperties;
 import org.apache.poi.xwpf.usermodel.XWPFDocument;
 import org.apache.xmlbeans.XmlCursor;
-import org.hito.platform.SharedRenderings;
 import org.hito.platform.print.PrintDocument;
+import org.hito.platform.print.SharedRenderings;
 
 /** Writes a document as a Word file. The same document always gives the same bytes, and no font is needed. */
 public final class WordFile {

@@ -2,8 +2,8 @@ package org.hito.project.document.web;
 
 import io.swagger.v3.oas.annotations.Operation;
 import org.hito.platform.Ids;
-import org.hito.platform.PageLimit;
-import org.hito.platform.PageOf;
+import org.hito.platform.sql.PageLimit;
+import org.hito.platform.sql.PageOf;
 import org.hito.project.document.ListProjectDocuments;
 import org.hito.project.document.ProjectDocument;
 import org.jspecify.annotations.Nullable;

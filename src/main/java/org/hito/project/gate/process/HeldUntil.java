@@ -3,7 +3,7 @@ package org.hito.project.gate.process;
 import java.time.LocalDate;
 import java.util.Date;
 import org.camunda.bpm.engine.delegate.DelegateExecution;
-import org.hito.platform.CommunityCalendar;
+import org.hito.platform.community.CommunityCalendar;
 import org.hito.project.register.Projects;
 import org.hito.project.register.process.ProjectKey;
 import org.hito.workflow.engine.ModelBean;

@@ -2,8 +2,8 @@ package org.hito.project.proposal.web;
 
 import io.swagger.v3.oas.annotations.Operation;
 import org.hito.platform.Ids;
-import org.hito.platform.PageLimit;
-import org.hito.platform.PageOf;
+import org.hito.platform.sql.PageLimit;
+import org.hito.platform.sql.PageOf;
 import org.hito.project.document.ProjectView;
 import org.hito.project.document.ReadProject;
 import org.hito.project.register.ProjectList;

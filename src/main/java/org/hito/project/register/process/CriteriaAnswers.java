@@ -3,7 +3,7 @@ package org.hito.project.register.process;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import org.hito.platform.RecordField;
+import org.hito.platform.sql.RecordField;
 
 /** Extracts a form's single-value answers (checkboxes, ratings and facts) as a map. */
 public final class CriteriaAnswers {

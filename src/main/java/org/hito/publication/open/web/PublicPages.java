@@ -5,7 +5,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.UUID;
 import org.hito.platform.Ids;
-import org.hito.platform.PageLimit;
+import org.hito.platform.sql.PageLimit;
 import org.hito.publication.open.OwnCommunity;
 import org.hito.publication.open.PublicCommunity;
 import org.hito.publication.version.PageVersion;

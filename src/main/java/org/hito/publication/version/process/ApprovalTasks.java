@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
-import org.hito.platform.WorkingDays;
+import org.hito.platform.community.WorkingDays;
 import org.hito.publication.version.PageVersion;
 import org.hito.publication.version.PageVersions;
 import org.hito.publication.version.PublicPageApprovers;

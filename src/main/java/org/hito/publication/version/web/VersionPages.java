@@ -9,7 +9,7 @@ import org.hito.identity.PersonView;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.page.InitiativeFrames;
 import org.hito.platform.Ids;
-import org.hito.platform.NotFound;
+import org.hito.platform.problem.NotFound;
 import org.hito.publication.version.PageVersion;
 import org.hito.publication.version.PageVersions;
 import org.hito.publication.version.PreparePublicPage;

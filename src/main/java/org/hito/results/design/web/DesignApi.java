@@ -7,7 +7,7 @@ import java.util.UUID;
 import org.hito.command.ApiView;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.platform.Ids;
-import org.hito.platform.NotFound;
+import org.hito.platform.problem.NotFound;
 import org.hito.results.design.EvaluationDesign;
 import org.hito.results.design.EvaluationDesignPart;
 import org.hito.results.design.EvaluationDesigns;

@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
-import org.hito.platform.CommunityCalendar;
+import org.hito.platform.community.CommunityCalendar;
 import org.hito.results.indicator.Indicator;
 import org.hito.results.indicator.Indicators;
 import org.hito.results.measurement.LateMeasurementTable;

@@ -2,8 +2,8 @@ package org.hito.workflow.group.web;
 
 import io.swagger.v3.oas.annotations.Operation;
 import org.hito.command.Target;
-import org.hito.platform.PageLimit;
-import org.hito.platform.PageOf;
+import org.hito.platform.sql.PageLimit;
+import org.hito.platform.sql.PageOf;
 import org.hito.workflow.group.TaskGroupDirectory;
 import org.hito.workflow.group.TaskGroupDirectory.TaskGroupView;
 import org.jspecify.annotations.Nullable;

@@ -9,7 +9,7 @@ import org.hito.form.FieldError;
 import org.hito.form.FormInvalid;
 import org.hito.form.HtmlFormDecoder;
 import org.hito.platform.AfterRequest;
-import org.hito.platform.ProblemException;
+import org.hito.platform.problem.ProblemException;
 import org.hito.workflow.task.form.StaleForm;
 import org.hito.workflow.task.form.TaskBrowserForm;
 import org.hito.workflow.task.form.TaskForms.PreparedForm;

@@ -14,7 +14,7 @@ import org.hito.form.FormDocuments;
 import org.hito.form.FormSources;
 import org.hito.form.HtmlFormDecoder;
 import org.hito.form.RowIds;
-import org.hito.platform.PlausibilityWarnings;
+import org.hito.platform.problem.PlausibilityWarnings;
 import org.hito.workflow.draft.Draft;
 import org.hito.workflow.draft.FormDraftView;
 import org.hito.workflow.draft.FormDraftViews;

@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 import org.hito.form.FieldError;
 import org.hito.form.FieldType;
 import org.hito.form.FormField;
-import org.hito.platform.CommunityCalendar;
+import org.hito.platform.community.CommunityCalendar;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;

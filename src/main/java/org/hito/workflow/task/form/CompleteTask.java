@@ -12,7 +12,7 @@ import org.hito.audit.AuditStream;
 import org.hito.form.FormSources;
 import org.hito.form.ListIds;
 import org.hito.platform.CurrentUser;
-import org.hito.platform.StateConflict;
+import org.hito.platform.problem.StateConflict;
 import org.hito.workflow.WorkflowAuditEvents;
 import org.hito.workflow.draft.SourceWarnings;
 import org.hito.workflow.engine.Processes;

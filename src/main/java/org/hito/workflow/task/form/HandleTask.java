@@ -2,7 +2,7 @@ package org.hito.workflow.task.form;
 
 import org.hito.audit.AuditLog;
 import org.hito.platform.CurrentUser;
-import org.hito.platform.StateConflict;
+import org.hito.platform.problem.StateConflict;
 import org.hito.workflow.WorkflowAuditEvents;
 import org.hito.workflow.task.LoadedTask;
 import org.hito.workflow.task.MyTasks;

@@ -7,7 +7,7 @@ import org.hito.command.EntityTags;
 import org.hito.command.Target;
 import org.hito.form.ListIds;
 import org.hito.platform.CurrentUser;
-import org.hito.platform.StateConflict;
+import org.hito.platform.problem.StateConflict;
 import org.hito.workflow.draft.Draft;
 import org.hito.workflow.draft.DraftGuard;
 import org.hito.workflow.draft.DraftLocks;

@@ -6,7 +6,7 @@ import java.util.UUID;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
 import org.hito.platform.CurrentUser;
-import org.hito.platform.StateConflict;
+import org.hito.platform.problem.StateConflict;
 import org.hito.workflow.draft.Draft;
 import org.hito.workflow.draft.DraftInput;
 import org.hito.workflow.draft.DraftLocks;

@@ -10,7 +10,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hito.initiative.Team;
 import org.hito.platform.CurrentUser;
-import org.hito.platform.web.DateFormatter;
+import org.hito.platform.i18n.DateFormatter;
 import org.hito.workflow.engine.ShippedModels;
 import org.hito.workflow.task.Audience;
 import org.hito.workflow.task.MyTasks;

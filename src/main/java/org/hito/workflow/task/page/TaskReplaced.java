@@ -1,6 +1,6 @@
 package org.hito.workflow.task.page;
 
-import org.hito.platform.StateConflict;
+import org.hito.platform.problem.StateConflict;
 
 /** Thrown if a submitted task was out of date, and the process has moved on to another (HTTP 409). */
 final class TaskReplaced extends StateConflict {

@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.UUID;
 import org.hito.initiative.event.InitiativeAnnulled;
 import org.hito.platform.CurrentUser;
-import org.hito.platform.NotFound;
+import org.hito.platform.problem.NotFound;
 import org.hito.workflow.task.Audience;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.event.EventListener;

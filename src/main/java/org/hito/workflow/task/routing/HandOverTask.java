@@ -13,7 +13,7 @@ import org.hito.form.FieldError;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
 import org.hito.platform.Permission;
-import org.hito.platform.StateConflict;
+import org.hito.platform.problem.StateConflict;
 import org.hito.workflow.WorkflowAuditEvents;
 import org.hito.workflow.task.Audience;
 import org.hito.workflow.task.LoadedTask;

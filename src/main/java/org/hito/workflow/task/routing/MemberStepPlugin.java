@@ -15,11 +15,11 @@ import org.camunda.bpm.engine.impl.pvm.process.ActivityImpl;
 import org.camunda.bpm.engine.impl.util.xml.Element;
 import org.hito.workflow.engine.ParseListeners;
 import org.hito.workflow.engine.TaskAssignments;
-import org.hito.workflow.region.MemberStep;
-import org.hito.workflow.region.ModelParse;
-import org.hito.workflow.region.TaskAssignment;
 import org.hito.workflow.task.TaskRow;
 import org.hito.workflow.task.TaskScope;
+import org.hito.workflow.validation.MemberStep;
+import org.hito.workflow.validation.ModelParse;
+import org.hito.workflow.validation.TaskAssignment;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.stereotype.Component;
 

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
-import org.hito.platform.StateConflict;
+import org.hito.platform.problem.StateConflict;
 import org.hito.workflow.engine.Processes;
 import org.hito.workflow.task.TaskHolders;
 import org.hito.workflow.task.TaskQueries;

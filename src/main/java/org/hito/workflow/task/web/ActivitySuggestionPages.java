@@ -1,6 +1,6 @@
 package org.hito.workflow.task.web;
 
-import org.hito.form.activity.ActivityClasses;
+import org.hito.platform.colombia.ActivityClasses;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
 import org.springframework.web.bind.annotation.GetMapping;

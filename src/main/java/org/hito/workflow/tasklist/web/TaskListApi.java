@@ -2,8 +2,8 @@ package org.hito.workflow.tasklist.web;
 
 import io.swagger.v3.oas.annotations.Operation;
 import java.util.UUID;
-import org.hito.platform.PageLimit;
-import org.hito.platform.PageOf;
+import org.hito.platform.sql.PageLimit;
+import org.hito.platform.sql.PageOf;
 import org.hito.workflow.tasklist.PendingItem;
 import org.hito.workflow.tasklist.PendingWork;
 import org.hito.workflow.tasklist.SavedView;

@@ -2,8 +2,8 @@ package org.hito.workflow.teamwork.web;
 
 import io.swagger.v3.oas.annotations.Operation;
 import org.hito.platform.Ids;
-import org.hito.platform.PageLimit;
-import org.hito.platform.PageOf;
+import org.hito.platform.sql.PageLimit;
+import org.hito.platform.sql.PageOf;
 import org.hito.workflow.teamwork.TeamComment;
 import org.hito.workflow.teamwork.TeamComments;
 import org.hito.workflow.teamwork.Todo;

@@ -25,7 +25,7 @@ import org.hito.council.rule.Rules;
 import org.hito.council.rule.Vote;
 import org.hito.council.session.SessionClient;
 import org.hito.platform.MovableClock;
-import org.hito.platform.StateConflict;
+import org.hito.platform.problem.StateConflict;
 import org.hito.testing.Answer;
 import org.hito.testing.As;
 import org.hito.testing.HitoTest;

@@ -19,7 +19,7 @@ import org.hito.council.round.matter.OpenItem;
 import org.hito.council.rule.RuleMessage;
 import org.hito.council.rule.RulePack;
 import org.hito.council.rule.Tally;
-import org.hito.platform.StateConflict;
+import org.hito.platform.problem.StateConflict;
 import org.hito.testing.HitoTest;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;

@@ -10,7 +10,7 @@ import java.util.List;
 import org.hito.dashboard.report.ReportProgress;
 import org.hito.initiative.list.InitiativeFilterParams;
 import org.hito.initiative.list.InitiativeList;
-import org.hito.platform.PageOf;
+import org.hito.platform.sql.PageOf;
 import org.junit.jupiter.api.Test;
 import org.springframework.mock.web.MockHttpServletRequest;
 import org.springframework.mock.web.MockHttpServletResponse;

@@ -13,7 +13,7 @@ import org.hito.creation.phase.CreationFixture;
 import org.hito.creation.phase.CreationFixture.Stage;
 import org.hito.initiative.event.InitiativeClosed;
 import org.hito.initiative.event.InitiativeWoundUp;
-import org.hito.platform.CanonicalJson;
+import org.hito.platform.text.CanonicalJson;
 import org.hito.publication.network.CommunitySchemaValidator;
 import org.hito.testing.Answer;
 import org.hito.testing.As;
