@@ -160,6 +160,7 @@ logging:
     org.apache.pdfbox.pdfparser: "OFF"
     org.apache.pdfbox.cos.COSObject: "OFF"
     org.apache.pdfbox.filter: "OFF"
+    org.apache.pdfbox.pdmodel.PDPageTree: "OFF"
     org.springdoc: ERROR
     # warns on every start that migrations may run out of order
     org.flywaydb.core.internal.command.DbMigrate: ERROR

@@ -1,75 +1,61 @@
 package org.hito.document;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
-import java.nio.charset.CharacterCodingException;
-import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.security.DigestInputStream;
 import java.security.MessageDigest;
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.HexFormat;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Semaphore;
-import java.util.stream.Stream;
+import org.hito.platform.lock.Permits;
+import java.util.regex.Pattern;
 import org.apache.commons.codec.digest.DigestUtils;
 import org.apache.tika.Tika;
-import org.hito.document.format.Candidate;
-import org.hito.document.format.Inspection;
-import org.hito.document.format.MailCheck;
-import org.hito.document.format.PdfCheck;
-import org.hito.document.format.XmlCheck;
-import org.hito.document.format.ZipCheck;
 import org.hito.platform.file.FileNames;
-import org.hito.platform.file.LegacyOfficeDetector;
 import org.hito.platform.file.OfficeFileValidator;
-import org.hito.platform.file.TextEncoding;
-import org.hito.platform.file.TextScan;
 import org.hito.platform.file.WrongFileType;
 import org.hito.platform.problem.BadInput;
+import org.springframework.core.io.FileSystemResource;
 import org.springframework.core.io.InputStreamSource;
 import org.springframework.stereotype.Component;
 
 /**
- * Checks an uploaded file, and every file inside it, by its content and not by its name. It rejects whatever a browser or
- * viewer could run, and every rejection gives its reason. The content is streamed several times and never held in memory.
+ * Accepts an uploaded file if its content is of an allowed {@link FileType}, and gives the reason if it is not. It is no
+ * virus scanner: a stored file is only ever served as a {@link FileDownload}.
  */
 @Component
 public class FileCheck {
 
     /** For the operations that store an upload. */
     public static final String API_DESCRIPTION = "Accepts PDF, images, office files, CSV, TXT, XML, ZIP and EML."
-            + " Every file inside another passes the same check.";
+            + " Hito checks the type, and does not scan for viruses.";
 
-    /** The bytes that suggest a program in a PDF that cannot be parsed. */
-    private static final List<String> ACTS = List.of("/JavaScript", "/JS ", "/JS(", "/Launch", "/RichMedia");
-
-    private static final String NUL = "\0";
-    private static final String HTML = "<html";
-    private static final String SCRIPT = "<script";
-    private static final List<String> MARKERS = Stream.of(
-                    ACTS.stream(),
-                    Stream.of(Candidate.TEST_VIRUS, NUL),
-                    Stream.of(FileType.values()).flatMap(it -> it.marker().stream()))
-            .flatMap(it -> it)
-            .toList();
-
+    private static final long MAX_UNPACKED = 300L << 20;
+    private static final int HEAD = 8192;
     private static final Set<String> OLD_OFFICE = Set.of("doc", "xls", "ppt");
-    private static final Set<String> WITH_MACROS = Set.of("docm", "xlsm", "pptm", "xlsb");
+
+    /** Tika's types for text in any encoding. */
+    private static final Set<String> PLAIN = Set.of("text/plain", "application/xml", "application/octet-stream");
+
+    /** Tika's types for text that is a page, a drawing, a script or a document that may have macros. */
+    private static final Pattern NOT_DATA = Pattern.compile("html|svg|script|x-(sh|bat|php|perl|python)|ms-word|pdf");
 
     /** Loaded in the background during startup, because reading its type list takes half a second. */
     private final CompletableFuture<Tika> tika = CompletableFuture.supplyAsync(Tika::new);
 
-    private final Semaphore memory = new Semaphore(1, true);
+    private final Permits openPdfs = new Permits(2);
     private final Duration timeLimit;
 
     FileCheck() {
-        this(Inspection.MAX_TIME);
+        this(UploadedPdf.MAX_TIME);
     }
 
     FileCheck(Duration timeLimit) {
@@ -82,118 +68,86 @@ public class FileCheck {
      * @param content must return a new stream on each call
      */
     public CheckedFile accept(String fileName, InputStreamSource content) {
-        MessageDigest digest = DigestUtils.getSha256Digest();
-        try (InputStream in = new DigestInputStream(content.getInputStream(), digest)) {
-            long size = in.transferTo(OutputStream.nullOutputStream());
-            if (size == 0) {
-                throw new BadInput("problem.file-empty");
-            }
-            String name = FileNames.safe(fileName);
-            try (Inspection inspection = new Inspection(name, memory, timeLimit)) {
-                FileType type = check(Candidate.uploaded(name, content, inspection));
+        try {
+            Path copy = Files.createTempFile("hito-upload", null);
+            MessageDigest digest = DigestUtils.getSha256Digest();
+            try (InputStream in = new DigestInputStream(content.getInputStream(), digest);
+                    OutputStream out = Files.newOutputStream(copy)) {
+                long size = in.transferTo(out);
+                if (size == 0) {
+                    throw new BadInput("problem.file-empty");
+                }
+                String name = FileNames.safe(fileName);
+                FileType type = check(name, copy);
                 return new CheckedFile(
                         FileNames.safe(type.withExtension(name)),
                         type.mediaType,
                         size,
                         HexFormat.of().formatHex(digest.digest()),
                         content);
+            } finally {
+                Files.delete(copy);
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
     }
 
-    private FileType check(Candidate file) throws IOException {
-        String extension = FileType.extension(file.name());
-        if (WITH_MACROS.contains(extension)) {
-            throw file.refused(OfficeFileValidator.MACROS);
+    private FileType check(String name, Path file) throws IOException {
+        if (FileType.WITH_MACROS.contains(FileType.extension(name))) {
+            throw new WrongFileType(OfficeFileValidator.MACROS, name);
         }
-        if (OLD_OFFICE.contains(extension)) {
-            throw file.refused(LegacyOfficeDetector.REFUSED);
+        if (OLD_OFFICE.contains(FileType.extension(name))) {
+            throw new WrongFileType(OfficeFileValidator.OLD_FORMAT, name);
         }
-        TextScan bytes = TextScan.ofBytes(file.content(), MARKERS, List.of(HTML, SCRIPT));
-        FileType named = (FileType.hasExtension(file.name()) ? FileType.ofName(file.name()) : detect(bytes))
-                .orElseThrow(() -> file.refused("problem.file-type"));
-        FileType type = named.image() ? image(bytes).orElse(named) : named;
-        if (bytes.contains(Candidate.TEST_VIRUS)) {
-            throw file.refused("problem.file-virus");
+        String head;
+        try (InputStream in = Files.newInputStream(file)) {
+            head = new String(in.readNBytes(HEAD), ISO_8859_1);
         }
-        if (type != FileType.PDF) {
-            requireContent(file, type, bytes);
-        } else if (!PdfCheck.inspect(file, bytes, this::check)) {
-            throw unparsed(file, bytes);
+        Optional<FileType> detected = FileType.ofDetected(detect(head));
+        FileType named = FileType.hasExtension(name)
+                ? FileType.ofName(name).orElseThrow(() -> new WrongFileType("problem.file-type", name))
+                : unnamed(name, file, detected);
+        // Phones and messaging apps often use the wrong image extension.
+        FileType type = named.image() ? detected.filter(FileType::image).orElse(named) : named;
+        if (type.main != null) {
+            Optional<String> reason =
+                    OfficeFileValidator.rejectionReason(name, new FileSystemResource(file), type.main, MAX_UNPACKED);
+            if (reason.isPresent()) {
+                throw new WrongFileType(reason.get(), name);
+            }
+        } else if (type == FileType.ZIP) {
+            ZipNames.read(name, file).requireNoProgram();
+        } else if (type.text() ? !isText(type, head) : detected.orElse(null) != type) {
+            throw new WrongFileType(OfficeFileValidator.OTHER, name);
+        } else if (type == FileType.PDF) {
+            requireOpens(name, file);
         }
         return type;
     }
 
-    /** The type of a file whose name has no extension. Any script would pass as plain text, so text is not detected. */
-    private Optional<FileType> detect(TextScan bytes) {
-        if (bytes.head().startsWith("%PDF-")) {
-            return Optional.of(FileType.PDF);
-        }
-        if (!bytes.head().startsWith("PK")) {
-            return image(bytes);
-        }
-        return Arrays.stream(FileType.values())
-                .filter(it -> it.marker().filter(bytes::contains).isPresent())
-                .findFirst()
-                .or(() -> Optional.of(FileType.ZIP));
+    /** The type of a file whose name has no extension. Any script would pass as text, so text needs its extension. */
+    private static FileType unnamed(String name, Path file, Optional<FileType> detected) throws IOException {
+        FileType type =
+                detected.filter(it -> !it.text()).orElseThrow(() -> new WrongFileType("problem.file-type", name));
+        return type == FileType.ZIP ? ZipNames.read(name, file).type() : type;
     }
 
-    /** Detects an image's type from its content, because phones and messaging apps often use the wrong image extension. */
-    private Optional<FileType> image(TextScan bytes) {
-        String detected = tika.join().detect(head(bytes)).replaceFirst("^image/hei[cf].*", FileType.HEIC.mediaType);
-        return Arrays.stream(FileType.values())
-                .filter(it -> it.image() && it.mediaType.equals(detected))
-                .findFirst();
+    /** Text may begin like another format, as the address "MZ 4" does. Only a binary format has zero bytes then. */
+    private boolean isText(FileType type, String head) {
+        // The body of a mail is usually a web page, and a cell may quote one.
+        String detected = detect(type == FileType.XML ? head : head.strip().split("\n", 2)[0]);
+        return PLAIN.contains(detected)
+                || (!head.contains("\0") && !NOT_DATA.matcher(detected).find());
     }
 
-    private void requireContent(Candidate file, FileType type, TextScan bytes) throws IOException {
-        if (type.main != null) {
-            Optional<String> reason = OfficeFileValidator.rejectionReason(
-                    file.label(), file.content(), type.main, Inspection.MAX_UNPACKED);
-            if (reason.isPresent()) {
-                throw file.refused(reason.get());
-            }
-        } else if (type == FileType.ZIP) {
-            ZipCheck.require(file, this::check);
-        } else if (type == FileType.MAIL) {
-            MailCheck.require(file, bytes, this::check);
-        } else if (type == FileType.XML) {
-            XmlCheck.require(file);
-        } else if (type.image() ? image(bytes).isEmpty() : !text(file.content(), bytes)) {
-            throw file.damaged();
-        }
+    private String detect(String head) {
+        return tika.join().detect(head.getBytes(ISO_8859_1));
     }
 
-    /** A PDF that cannot be parsed is always rejected. Its raw bytes give the reason. */
-    private static WrongFileType unparsed(Candidate pdf, TextScan bytes) {
-        return ACTS.stream().anyMatch(bytes::contains) ? pdf.refused(PdfCheck.PROGRAM) : pdf.damaged();
-    }
-
-    /** Text in any encoding. In a legacy encoding, only the absence of control characters shows that it is text. */
-    private boolean text(InputStreamSource content, TextScan bytes) throws IOException {
-        Optional<TextScan> unicode = unicode(content, bytes);
-        TextScan text = unicode.orElse(bytes);
-        String detected =
-                tika.join().detect(TextEncoding.withoutBom(text.head()).getBytes(StandardCharsets.UTF_8));
-        return !text.contains(NUL)
-                && (unicode.isPresent() || !bytes.hasControlCharacter())
-                && (detected.equals("text/plain") || detected.equals("application/octet-stream"))
-                && !text.contains(SCRIPT)
-                && !bytes.contains(SCRIPT);
-    }
-
-    private static Optional<TextScan> unicode(InputStreamSource content, TextScan bytes) throws IOException {
-        try {
-            return Optional.of(TextScan.of(
-                    content, TextEncoding.decoder(head(bytes), bytes.length()), List.of(NUL), List.of(SCRIPT)));
-        } catch (CharacterCodingException notUnicode) {
-            return Optional.empty();
-        }
-    }
-
-    private static byte[] head(TextScan bytes) {
-        return bytes.head().getBytes(StandardCharsets.ISO_8859_1);
+    private void requireOpens(String name, Path file) throws IOException {
+        try (var _ = openPdfs.take("problem.busy-rendering"); UploadedPdf pdf = new UploadedPdf(name, file, timeLimit)) {
+            pdf.requireOpens();
+        } 
     }
 }

@@ -4,6 +4,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import org.hito.platform.file.OfficeFileValidator;
 import org.jspecify.annotations.Nullable;
 
@@ -14,9 +15,9 @@ enum FileType {
     JPEG("image/jpeg", null, "jpg", "jpeg", "jfif"),
     WEBP("image/webp", null, "webp"),
     HEIC("image/heic", null, "heic", "heif"),
-    DOCX("application/vnd.openxmlformats-officedocument.wordprocessingml.document", "word/document.xml", "docx"),
+    DOCX("application/vnd.openxmlformats-officedocument.wordprocessingml.document", OfficeFileValidator.DOCUMENT, "docx"),
     XLSX("application/vnd.openxmlformats-officedocument.spreadsheetml.sheet", OfficeFileValidator.WORKBOOK, "xlsx"),
-    PPTX("application/vnd.openxmlformats-officedocument.presentationml.presentation", "ppt/presentation.xml", "pptx"),
+    PPTX("application/vnd.openxmlformats-officedocument.presentationml.presentation", OfficeFileValidator.SLIDES, "pptx"),
     ODT("application/vnd.oasis.opendocument.text", OfficeFileValidator.OPEN_DOCUMENT, "odt"),
     ODS("application/vnd.oasis.opendocument.spreadsheet", OfficeFileValidator.OPEN_DOCUMENT, "ods"),
     ODP("application/vnd.oasis.opendocument.presentation", OfficeFileValidator.OPEN_DOCUMENT, "odp"),
@@ -25,6 +26,9 @@ enum FileType {
     XML("application/xml", null, "xml"),
     ZIP("application/zip", null, "zip"),
     MAIL("message/rfc822", null, "eml");
+
+    /** The extensions of office files with macros. */
+    static final Set<String> WITH_MACROS = Set.of("docm", "xlsm", "pptm", "xlsb");
 
     final String mediaType;
 
@@ -46,6 +50,19 @@ enum FileType {
                 .findFirst();
     }
 
+    /** @param detected a media type from Tika, which has several for HEIC and cannot tell the kinds of Office file apart */
+    static Optional<FileType> ofDetected(String detected) {
+        String mediaType = switch (detected) {
+            case "image/heif", "image/heic-sequence", "image/heif-sequence" -> HEIC.mediaType;
+            case "application/x-tika-ooxml" -> ZIP.mediaType;
+            case "application/illustrator" -> PDF.mediaType;
+            default -> detected;
+        };
+        return Arrays.stream(values())
+                .filter(it -> it.mediaType.equals(mediaType))
+                .findFirst();
+    }
+
     static String extension(String name) {
         return name.substring(name.lastIndexOf('.') + 1).toLowerCase(Locale.ROOT);
     }
@@ -60,9 +77,8 @@ enum FileType {
         return hasExtension(name) ? name : name + "." + extensions.get(0);
     }
 
-    /** Text that an office file of this type stores uncompressed: its media type or the name of its main part. */
-    Optional<String> marker() {
-        return Optional.ofNullable(OfficeFileValidator.OPEN_DOCUMENT.equals(main) ? mediaType : main);
+    boolean text() {
+        return this == CSV || this == TEXT || this == XML || this == MAIL;
     }
 
     boolean image() {

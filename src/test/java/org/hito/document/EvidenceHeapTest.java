@@ -33,12 +33,15 @@ class EvidenceHeapTest {
         String tag = "<</S/TD/P 3 0 R/Pg 3 0 R/K[1 2 3]/A<</O/Table>>>>";
         String emptyArrays = "[" + "[]".repeat(9_000_000) + "]";
         write("tagged.pdf", Pdfs.page("", "", copies(200_000, tag)));
-        write("objects.pdf", Pdfs.page("", "", copies(250_000, "0")));
-        write("dense.pdf", Pdfs.page("", "", emptyArrays));
+        write("objects.pdf", Pdfs.page("", "", copies(400_000, "0")));
+        write("dense.pdf", Pdfs.page("", "/A" + emptyArrays));
         write("dense-trailer.pdf", ("%PDF-1.4\ntrailer<</A" + emptyArrays + ">>\n%%EOF").getBytes(ISO_8859_1));
-        write("string.pdf", Pdfs.page("", "", "(" + "a".repeat(19_000_000) + ")"));
+        write("string.pdf", Pdfs.page("", "/A(" + "a".repeat(19_000_000) + ")"));
+        String hugeRows = "/Type/ObjStm/N 1/First 4/DecodeParms<</Predictor 12/Columns 268000000>>";
+        write("predictor.pdf", withoutTable(Pdfs.deflated(hugeRows, new byte[9])));
+        write("bomb.pdf", withoutTable(Pdfs.deflated("/Type/ObjStm/N 1/First 4", new byte[100 << 20])));
         write("directory.zip", ("PK\3\4" + ("PK\1\2" + "\0".repeat(42)).repeat(400_000)).getBytes(ISO_8859_1));
-        write("rows.xml", ("<a>" + "<b c='1'>2</b>".repeat(1_400_000) + "</a>").getBytes(ISO_8859_1));
+        write("rows.xml", ("<rows>" + "<b c='1'>2</b>".repeat(1_400_000) + "</rows>").getBytes(ISO_8859_1));
         String scan = Base64.getMimeEncoder().encodeToString(Pdfs.page("", "", Pdfs.stream("", "x".repeat(14 << 20))));
         write(
                 "scan.eml",
@@ -54,6 +57,8 @@ class EvidenceHeapTest {
                             "dense.pdf problem.file-complex",
                             "dense-trailer.pdf problem.file-complex",
                             "string.pdf accepted",
+                            "predictor.pdf accepted",
+                            "bomb.pdf problem.file-complex",
                             "directory.zip problem.file-too-many-inside",
                             "rows.xml accepted",
                             "scan.eml accepted");
@@ -75,6 +80,13 @@ class EvidenceHeapTest {
         } catch (ProblemException rejected) {
             return name + " " + rejected.messageKey();
         }
+    }
+
+    /** PDFBox then reads every object stream to find the objects. */
+    private static byte[] withoutTable(String object) {
+        return new String(Pdfs.page("", "", object), ISO_8859_1)
+                .replace("startxref", "")
+                .getBytes(ISO_8859_1);
     }
 
     private static String[] copies(int count, String object) {

@@ -25,7 +25,7 @@ import org.springframework.test.web.servlet.MockMvc;
 class EvidenceUploadTest {
 
     private static final byte[] DAMAGED = Pdfs.sample("pdf-not-a-pdf.pdf");
-    private static final byte[] TOO_DEEP = "<a>".repeat(101).getBytes(UTF_8);
+    private static final byte[] TOO_MANY = "PK\1\2".repeat(20_001).getBytes(UTF_8);
     private static final String TYPED = "Texto que no se pierde";
 
     @Autowired
@@ -58,8 +58,8 @@ class EvidenceUploadTest {
 
         assertThat(submit(415, task, "evidence", "hypothesis", "a.pdf", DAMAGED))
                 .contains("«a.pdf» está dañado", TYPED, ".xml,.zip,.eml");
-        assertThat(submit(413, task, "evidence", "hypothesis", "a.xml", TOO_DEEP))
-                .contains("demasiado grande", TYPED);
+        assertThat(submit(413, task, "evidence", "hypothesis", "a.zip", TOO_MANY))
+                .contains("archivos en su interior", TYPED);
     }
 
     @Test
@@ -67,7 +67,7 @@ class EvidenceUploadTest {
         String form = "/initiatives/" + stage.initiative() + "/funding/new";
 
         assertThat(submit(415, form, "evidence", "purpose", "a.pdf", DAMAGED)).contains("«a.pdf» está dañado", TYPED);
-        assertThat(submit(413, form, "evidence", "purpose", "a.xml", TOO_DEEP)).contains("demasiado grande", TYPED);
+        assertThat(submit(413, form, "evidence", "purpose", "a.zip", TOO_MANY)).contains("archivos en su interior", TYPED);
     }
 
     @Test
@@ -75,7 +75,7 @@ class EvidenceUploadTest {
         String form = "/comments/tasks/" + fixture.open(stage).get(0).id();
 
         assertThat(submit(422, form, "attachment", "text", "a.pdf", DAMAGED)).contains("«a.pdf» está dañado", TYPED);
-        assertThat(submit(422, form, "attachment", "text", "a.xml", TOO_DEEP)).contains("demasiado grande", TYPED);
+        assertThat(submit(422, form, "attachment", "text", "a.zip", TOO_MANY)).contains("archivos en su interior", TYPED);
     }
 
     @Test

@@ -14,14 +14,12 @@ import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 import org.hito.form.FileRule;
-import org.hito.platform.file.TextScan;
 import org.hito.platform.file.WrongFileType;
 import org.hito.platform.problem.TooLarge;
 import org.hito.testing.Mutator;
 import org.hito.testing.Pdfs;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.core.io.ByteArrayResource;
 import org.springframework.core.io.ClassPathResource;
@@ -29,7 +27,7 @@ import org.springframework.core.io.ClassPathResource;
 /** Checks that a file's type is determined by its content, not its name. */
 class FileCheckTest {
 
-    /** Without pages, so it cannot be parsed and is judged by its bytes. */
+    /** Without pages, so it does not open. */
     private static final String PDF = "%PDF-1.4\n1 0 obj<</Type/Catalog>>endobj\ntrailer<</Root 1 0 R>>\n%%EOF\n";
 
     private final FileCheck check = new FileCheck();
@@ -58,39 +56,6 @@ class FileCheckTest {
     @ParameterizedTest
     @ValueSource(
             strings = {
-                "/OpenAction<</S/JavaScript/JS(app.alert(1))>>",
-                "/AA<</O<</S/JavaScript>>>>",
-                "/Names<</JS (app.alert(1))>>",
-                "/OpenAction<</S/Launch/F(cmd.exe)>>",
-                "/Names<</EmbeddedFiles 2 0 R>>/EmbeddedFile",
-                "/RichMedia 3 0 R"
-            })
-    void aDamagedPdfWhoseBytesSuggestActiveContentIsRejected(String act) {
-        refused("acta.pdf", PDF.replace("/Type/Catalog", "/Type/Catalog" + act));
-    }
-
-    @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "<html><script>alert(1)</script></html>" + PDF,
-                PDF + "<HTML><body onload=alert(1)>",
-                "\n" + PDF,
-            })
-    void aPolyglotPdfIsRejected(String polyglot) {
-        refused("acta.pdf", polyglot);
-    }
-
-    @Test
-    void aPdfWithAnotherFileBehindItsEndIsRefused() throws IOException {
-        ByteArrayOutputStream content = new ByteArrayOutputStream();
-        content.write(bytes(PDF));
-        content.write(zip("payload.bin", new byte[4_000]));
-        assertThatThrownBy(() -> check("acta.pdf", content.toByteArray())).isInstanceOf(WrongFileType.class);
-    }
-
-    @ParameterizedTest
-    @ValueSource(
-            strings = {
                 "<svg xmlns=\"http://www.w3.org/2000/svg\"><script>alert(1)</script></svg>",
                 "<?xml version=\"1.0\"?><svg/>",
                 "MZ\u0090 program",
@@ -101,10 +66,12 @@ class FileCheckTest {
     }
 
     @Test
-    void textWithAScriptAndUnsupportedExtensionsAreRejected() {
+    void pagesScriptsAndUnsupportedExtensionsAreRejected() {
         assertThat(check("acta.txt", bytes("Acta de la reunión")))
                 .isEqualTo(FileType.ofName("acta.txt").orElseThrow());
-        refused("acta.txt", "Acta <script>alert(1)</script>");
+        assertThat(check("predios.csv", bytes("MZ 4 casa 3;Girón"))).isEqualTo(FileType.CSV);
+        refused("acta.txt", "<html><script>alert(1)</script></html>");
+        refused("acta.txt", "#!/bin/sh\necho hola");
         refused("acta.html", "<p>Acta</p>");
         refused("acta.svg", "<svg/>");
     }
@@ -140,14 +107,6 @@ class FileCheckTest {
         assertThat(check("asistencia.txt", saved)).isEqualTo(FileType.TEXT);
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"UTF-8", "UTF-16", "UTF-16LE", "windows-1252"})
-    void aScriptIsRejectedInAnyCharset(String letters) {
-        byte[] saved = "Señal <Script>alert(1)</script>".getBytes(Charset.forName(letters));
-
-        refused("problem.file-content", "asistencia.txt", saved);
-    }
-
     @Test
     void anExecutableNamedAsTextIsRejected() {
         refused("problem.file-content", "notas.txt", new byte[] {'M', 'Z', (byte) 0x90, 3, 0, 4, (byte) 0xff, 1});
@@ -168,7 +127,7 @@ class FileCheckTest {
     }
 
     @Test
-    void legacyOfficeMacroEncryptedAndActiveFilesGetSpecificErrors() {
+    void legacyOfficeMacroAndEncryptedFilesGetSpecificErrors() {
         byte[] old = head("d0cf11e0a1b11ae100000000000000000000");
         byte[] locked = Arrays.copyOf(old, 100);
         byte[] mark = "EncryptedPackage".getBytes(StandardCharsets.UTF_16LE);
@@ -179,8 +138,6 @@ class FileCheckTest {
         refused("problem.file-locked", "acta.docx", locked);
         refused("problem.file-macros", "cuentas.xlsm", old);
         refused("problem.file-type", "acta.exe", old);
-        refused("problem.file-content", "factura.pdf", bytes(PDF.replace("/Catalog", "/Catalog/EmbeddedFiles 2 0 R")));
-        refused("problem.file-acts", "factura.pdf", bytes(PDF.replace("/Catalog", "/Catalog/OpenAction<</S/Launch>>")));
     }
 
     @Test
@@ -194,26 +151,6 @@ class FileCheckTest {
         refused("problem.file-macros", "acta.odt", zipped(with(plain, "Basic/Standard/Module1.xml", "<?xml?>")));
         refused("problem.file-macros", "acta.odt", zipped(with(plain, "styles.xml", "<script:event-listener/>")));
         refused("problem.file-locked", "acta.odt", zipped(with(plain, "META-INF/a.xml", "<m:encryption-data/>")));
-    }
-
-    @ParameterizedTest
-    @CsvSource({"/JavaScript, problem.file-acts", "EICAR-STANDARD-ANTIVIRUS-TEST-FILE, problem.file-virus"})
-    void aMarkerIsFoundAcrossTwoChunks(String marker, String problem) {
-        for (int before = 1; before < marker.length(); before++) {
-            String start = "%PDF-1.4\n" + " ".repeat(3 * TextScan.CHUNK - before - 9);
-            refused("problem.file-content", "acta.pdf", bytes(start + "\n%%EOF\n"));
-            refused(problem, "acta.pdf", bytes(start + marker + "\n%%EOF\n"));
-        }
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"UTF-8", "UTF-16", "UTF-16LE", "windows-1252"})
-    void aLongTextIsCheckedToItsEnd(String encoding) {
-        String text = "Ana Peña;Sí\r\n".repeat(20_000);
-
-        assertThat(check("lista.csv", text.getBytes(Charset.forName(encoding)))).isEqualTo(FileType.CSV);
-        refused("problem.file-content", "lista.csv", (text + "<SCRIPT>").getBytes(Charset.forName(encoding)));
-        refused("problem.file-content", "lista.csv", (text + "\0").getBytes(Charset.forName(encoding)));
     }
 
     @Test

@@ -7,9 +7,11 @@ import java.nio.file.Path;
 import org.apache.pdfbox.Loader;
 import org.apache.pdfbox.io.IOUtils;
 import org.apache.pdfbox.pdmodel.PDDocument;
-import org.apache.pdfbox.pdmodel.encryption.InvalidPasswordException;
 import org.hito.briefing.pack.PackDocument.Omission;
 import org.hito.document.FileDownload;
+import org.hito.document.UploadedPdf;
+import org.hito.platform.file.WrongFileType;
+import org.hito.platform.problem.TooLarge;
 import org.springframework.http.MediaType;
 import org.springframework.util.FileSystemUtils;
 
@@ -25,13 +27,17 @@ final class PackFiles implements AutoCloseable {
     private static final int MAX_TOTAL_PAGES = 1000;
 
     private final Path folder;
-    private int attachedBytes;
+    private long attachedBytes;
     private int attachedPages;
+
+    /** Binding holds the objects of all documents at once, so they share one limit. */
+    private long freeMemory = 64L << 20;
 
     PackFiles() throws IOException {
         folder = Files.createTempDirectory("hito-pack");
     }
 
+    /** Only for a file that Hito has written. */
     static PDDocument open(Path file) throws IOException {
         return Loader.loadPDF(file.toFile(), IOUtils.createTempFileOnlyStreamCache());
     }
@@ -62,33 +68,44 @@ final class PackFiles implements AutoCloseable {
                 return PackDocument.linked(upload.name(), path, Omission.CHANGED);
             }
         }
-        PackDocument document = rewrite(upload, path, original, newFile());
+        PackDocument document = rewrite(upload.name(), path, original);
         Files.delete(original);
         return document;
     }
 
     /** Rewriting reads every object, so a damaged file fails here and not while the pack is bound. */
-    private PackDocument rewrite(FileDownload upload, String path, Path original, Path copy) {
-        try (PDDocument document = open(original)) {
+    PackDocument rewrite(String name, String path, Path original) throws IOException {
+        Path copy = newFile();
+        try (UploadedPdf pdf = new UploadedPdf(name, original, UploadedPdf.MAX_TIME)) {
+            PDDocument document = pdf.parse();
             if (document.isEncrypted()) {
-                return PackDocument.linked(upload.name(), path, Omission.ENCRYPTED);
+                return PackDocument.linked(name, path, Omission.ENCRYPTED);
             }
             int pages = document.getNumberOfPages();
             if (pages > Math.min(MAX_FILE_PAGES, MAX_TOTAL_PAGES - attachedPages)) {
-                return PackDocument.linked(upload.name(), path, Omission.TOO_LARGE);
+                return PackDocument.linked(name, path, Omission.TOO_LARGE);
             }
             if (PdfAppearances.areIncomplete(document)) {
-                return PackDocument.linked(upload.name(), path, Omission.FILLED_IN);
+                return PackDocument.linked(name, path, Omission.FILLED_IN);
             }
-            PdfSanitiser.copy(document, copy);
-            attachedBytes += upload.content().length();
+            long memory = PdfSanitiser.copy(document, copy);
+            if (memory > freeMemory) {
+                return PackDocument.linked(name, path, Omission.TOO_LARGE);
+            }
+            if (pdf.isDamaged()) {
+                return PackDocument.linked(name, path, Omission.UNREADABLE);
+            }
+            attachedBytes += Files.size(original);
             attachedPages += pages;
-            return PackDocument.included(new PdfPart(upload.name(), copy, pages), path);
-        } catch (InvalidPasswordException e) {
-            return PackDocument.linked(upload.name(), path, Omission.ENCRYPTED);
+            freeMemory -= memory;
+            return PackDocument.included(new PdfPart(name, copy, pages), path);
+        } catch (WrongFileType locked) {
+            return PackDocument.linked(name, path, Omission.ENCRYPTED);
+        } catch (TooLarge e) {
+            return PackDocument.linked(name, path, Omission.TOO_LARGE);
         } catch (IOException | RuntimeException | StackOverflowError e) {
             // PDFBox reports malformed and too deeply nested files in all three ways.
-            return PackDocument.linked(upload.name(), path, Omission.UNREADABLE);
+            return PackDocument.linked(name, path, Omission.UNREADABLE);
         }
     }
 

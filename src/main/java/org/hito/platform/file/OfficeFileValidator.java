@@ -15,6 +15,7 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import org.apache.commons.compress.archivers.zip.ZipArchiveEntry;
 import org.apache.commons.compress.archivers.zip.ZipFile;
@@ -28,15 +29,30 @@ public final class OfficeFileValidator {
     public static final String MACROS = "problem.file-macros";
     public static final String OTHER = "problem.file-content";
     public static final String LOCKED = "problem.file-locked";
+    public static final String OLD_FORMAT = "problem.file-old-office";
 
-    /** The part that makes a package a workbook. */
+    /** The usual names of the main parts. */
     public static final String WORKBOOK = "xl/workbook.xml";
+
+    public static final String DOCUMENT = "word/document.xml";
+    public static final String SLIDES = "ppt/presentation.xml";
+
+    /** The part that lists the types of the others, and so declares a main part of any other name. */
+    public static final String CONTENT_TYPES = "[Content_Types].xml";
 
     /** The part that identifies an OpenDocument file. */
     public static final String OPEN_DOCUMENT = "content.xml";
 
     private static final int MAX_ENTRIES = 5_000;
     private static final byte[] START = "PK\u0003\u0004".getBytes(StandardCharsets.ISO_8859_1);
+    private static final Map<String, String> MAIN_TYPES =
+            Map.of(WORKBOOK, ".sheet.main+xml", DOCUMENT, ".document.main+xml", SLIDES, ".presentation.main+xml");
+
+    /** The start of the format used before 2007, which also wraps newer files that have a password. */
+    private static final String OLD_START = "\u00d0\u00cf\u0011\u00e0\u00a1\u00b1\u001a\u00e1";
+
+    private static final String ENCRYPTED_PART =
+            new String("EncryptedPackage".getBytes(StandardCharsets.UTF_16LE), StandardCharsets.ISO_8859_1);
 
     /** The macro folders of an OpenDocument file, and the strings that call a macro. */
     private static final List<String> PROGRAMS = List.of("basic/", "scripts/");
@@ -64,7 +80,7 @@ public final class OfficeFileValidator {
     /**
      * Returns the message key of the reason to reject the file: it lacks the main part, contains macros or needs a password.
      *
-     * @param main the part that a package of the expected type must have
+     * @param main the usual name of the part that a package of the expected type must have
      * @param maxUnpacked the limit for all parts together, in bytes
      * @throws TooLarge if it has too many parts or unpacks to more than the limit
      */
@@ -72,7 +88,7 @@ public final class OfficeFileValidator {
             String fileName, InputStreamSource content, String main, long maxUnpacked) throws IOException {
         try (InputStream in = content.getInputStream()) {
             if (!Arrays.equals(in.readNBytes(START.length), START)) {
-                return Optional.of(LegacyOfficeDetector.reason(content));
+                return Optional.of(reasonForOtherFormat(content));
             }
         }
         if (ZipDirectory.isHuge(content)) {
@@ -85,6 +101,24 @@ public final class OfficeFileValidator {
             in.transferTo(Channels.newOutputStream(channel));
             return new OfficeFileValidator(fileName, main, maxUnpacked).inspect(channel);
         }
+    }
+
+    private static String reasonForOtherFormat(InputStreamSource content) throws IOException {
+        try (InputStream in = content.getInputStream()) {
+            String block = nextBlock(in);
+            if (!block.startsWith(OLD_START)) {
+                return OTHER;
+            }
+            while (!block.isEmpty() && !block.contains(ENCRYPTED_PART)) {
+                block = nextBlock(in);
+            }
+            return block.isEmpty() ? OLD_FORMAT : LOCKED;
+        }
+    }
+
+    /** The names of parts are aligned to 128 bytes, so none spans two blocks. */
+    private static String nextBlock(InputStream in) throws IOException {
+        return new String(in.readNBytes(8192), StandardCharsets.ISO_8859_1);
     }
 
     private Optional<String> inspect(FileChannel archive) {
@@ -117,8 +151,9 @@ public final class OfficeFileValidator {
             wrong = MACROS;
         }
         found |= name.equals(main);
-        typed |= name.equalsIgnoreCase(open ? "META-INF/manifest.xml" : "[Content_Types].xml");
-        boolean searched = open && plain.endsWith(".xml");
+        typed |= name.equalsIgnoreCase(open ? "META-INF/manifest.xml" : CONTENT_TYPES);
+        String mainType = name.equalsIgnoreCase(CONTENT_TYPES) ? MAIN_TYPES.get(main) : null;
+        boolean searched = mainType != null || (open && plain.endsWith(".xml"));
         byte[] buffer = new byte[8192];
         String before = "";
         for (int read = part.read(buffer); read >= 0 && wrong == null; read = part.read(buffer)) {
@@ -127,6 +162,7 @@ public final class OfficeFileValidator {
                 throw new TooLarge("problem.file-unpacked", fileName, TooLarge.megabytes(maxUnpacked));
             }
             String text = searched ? before + new String(buffer, 0, read, StandardCharsets.ISO_8859_1) : "";
+            found |= mainType != null && text.contains(mainType);
             if (open && name.equals(main) && before.isEmpty() && !text.startsWith("<?xml")) {
                 // the manifest, which comes later, may say that the part is encrypted
                 unreadable = true;

@@ -9,8 +9,8 @@ public final class ZipDirectory {
 
     private static final int ENTRY_SIGNATURE = 0x504b0102;
 
-    /** Above every limit on entries, because the estimate includes the entries of archives inside this one. */
-    private static final int MAX_ENTRIES = 20_000;
+    /** The estimate includes the entries of archives that are stored inside this one. */
+    public static final int MAX_ENTRIES = 20_000;
 
     private ZipDirectory() {}
 
