@@ -46,6 +46,7 @@
     <fastexcel.version>0.20.4</fastexcel.version>
     <bouncycastle.version>1.87</bouncycastle.version>
     <commons-compress.version>1.28.0</commons-compress.version>
+    <commons-csv.version>1.14.1</commons-csv.version>
     <poi.version>6.0.1</poi.version>
     <aalto.version>1.5.0</aalto.version>
     <openhtmltopdf.version>1.1.65</openhtmltopdf.version>
@@ -312,6 +313,11 @@
       <groupId>org.apache.commons</groupId>
       <artifactId>commons-compress</artifactId>
       <version>${commons-compress.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.commons</groupId>
+      <artifactId>commons-csv</artifactId>
+      <version>${commons-csv.version}</version>
     </dependency>
     <dependency>
       <groupId>org.apache.poi</groupId>

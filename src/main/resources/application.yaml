@@ -147,6 +147,8 @@ logging:
     org.springframework.boot.diagnostics.LoggingFailureAnalysisReporter: "OFF"
     org.springframework.boot.web.server.servlet.context.AnnotationConfigServletWebServerApplicationContext: ERROR
     org.springframework.boot.tomcat.servlet.DeferredServletContainerInitializers: "OFF"
+    # many programs save an XLS file without an author or a title
+    org.apache.poi.POIDocument: ERROR
     # an unknown path needs no log entry: the client gets a 404
     org.springframework.web.servlet.PageNotFound: ERROR
     # the starter names an auto-configuration that Spring Boot 4 has moved

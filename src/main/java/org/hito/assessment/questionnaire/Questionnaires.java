@@ -3,7 +3,6 @@ package org.hito.assessment.questionnaire;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
-import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
@@ -26,6 +25,7 @@ import org.hito.platform.problem.StateConflict;
 import org.hito.platform.problem.TooLarge;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;
+import org.springframework.core.io.ByteArrayResource;
 import org.springframework.core.io.ClassPathResource;
 import org.springframework.core.io.InputStreamSource;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -183,8 +183,7 @@ public class Questionnaires implements SubjectLoader<QuestionnaireSummary> {
             if (content.length > limit) {
                 throw new TooLarge("problem.questionnaire-too-large", MAX_KILOBYTES);
             }
-            return TextEncoding.tryDecode(content)
-                    .orElseGet(() -> new String(content, Charset.forName("windows-1252")));
+            return TextEncoding.withoutBom(new String(content, TextEncoding.of(new ByteArrayResource(content))));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -1,34 +1,68 @@
 package org.hito.platform.file;
 
-import java.nio.ByteBuffer;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.InputStreamReader;
+import java.io.Reader;
+import java.io.Writer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.Charset;
 import java.nio.charset.CharsetDecoder;
 import java.nio.charset.CodingErrorAction;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
-import java.util.Optional;
+import org.apache.commons.io.ByteOrderMark;
+import org.apache.commons.io.input.BOMInputStream;
+import org.springframework.core.io.Resource;
 
-/**
- * Detects the encoding of a text file. UTF-8 and UTF-16 can be recognised from the bytes; legacy Windows, DOS and Mac
- * encodings cannot.
- */
+/** Decodes a text file. What is neither UTF-16 nor valid UTF-8 is Windows-1252. ADR 0 says why no library decides this. */
 public final class TextEncoding {
 
     private static final Map<Integer, Charset> MARKS =
             Map.of(0xfffe, StandardCharsets.UTF_16LE, 0xfeff, StandardCharsets.UTF_16BE);
 
+    private static final Charset WINDOWS = Charset.forName("windows-1252");
+
+    /** The characters from 0x80. Unlike Java, Windows keeps the five unassigned bytes, which a cell in UTF-8 needs for its repair. */
+    private static final String BEYOND_LATIN_1 = "€\u0081‚ƒ„…†‡ˆ‰Š‹Œ\u008dŽ\u008f\u0090‘’“”•–—˜™š›œ\u009džŸ";
+
     private TextEncoding() {}
 
-    /** Decodes the text and removes its byte order mark. Returns empty if the encoding cannot be determined. */
-    public static Optional<String> tryDecode(byte[] content) {
-        try {
-            return Optional.of(withoutBom(decoder(content, content.length)
-                    .decode(ByteBuffer.wrap(content))
-                    .toString()));
-        } catch (CharacterCodingException notUtf8) {
-            return Optional.empty();
+    /** Reads the whole file, because its first accent may come late. */
+    public static Charset of(Resource file) throws IOException {
+        CharsetDecoder unicode;
+        try (InputStream in = file.getInputStream()) {
+            unicode = decoder(in.readNBytes(2), file.contentLength());
         }
+        try (Reader text = new InputStreamReader(file.getInputStream(), unicode)) {
+            text.transferTo(Writer.nullWriter());
+            return unicode.charset();
+        } catch (CharacterCodingException notUnicode) {
+            return WINDOWS;
+        }
+    }
+
+    /** The text without its byte order mark. */
+    public static Reader reader(InputStream in, Charset charset) throws IOException {
+        InputStream unmarked = BOMInputStream.builder()
+                .setInputStream(in)
+                .setByteOrderMarks(ByteOrderMark.UTF_8, ByteOrderMark.UTF_16LE, ByteOrderMark.UTF_16BE)
+                .get();
+        if (!charset.equals(WINDOWS)) {
+            return new InputStreamReader(unmarked, charset);
+        }
+        return new InputStreamReader(unmarked, StandardCharsets.ISO_8859_1) {
+            @Override
+            public int read(char[] text, int offset, int length) throws IOException {
+                int read = super.read(text, offset, length);
+                for (int i = offset; i < offset + read; i++) {
+                    if (text[i] >= 0x80 && text[i] < 0xa0) {
+                        text[i] = BEYOND_LATIN_1.charAt(text[i] - 0x80);
+                    }
+                }
+                return read;
+            }
+        };
     }
 
     /**

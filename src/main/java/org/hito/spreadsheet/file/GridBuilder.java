@@ -40,7 +40,6 @@ final class GridBuilder implements CellSink {
     private final BitSet hiddenColumns = new BitSet();
     private final Map<IgnoredPart.Kind, Set<Integer>> remarks = new EnumMap<>(IgnoredPart.Kind.class);
     private final List<Cell> openCells = new ArrayList<>();
-    private final List<IgnoredPart> aboutSheet = new ArrayList<>();
     private final Set<Integer> commentedRows = new HashSet<>();
     private int openRow = -1;
     private boolean openRowStruckOut;
@@ -138,15 +137,11 @@ final class GridBuilder implements CellSink {
                 && !openCells.get(column).blank();
     }
 
-    void rareEncoding(String example) {
-        aboutSheet.add(new IgnoredPart(IgnoredPart.Kind.RARE_ENCODING, 0, example));
-    }
-
     Grid build() {
         closeRow();
         int width = rows.values().stream().mapToInt(Sheet.Line::width).max().orElse(0);
         fillMergedRanges(width);
-        List<IgnoredPart> named = new ArrayList<>(aboutSheet);
+        List<IgnoredPart> named = new ArrayList<>();
         remarks.forEach((kind, numbers) -> numbers.stream()
                 .flatMap(it -> Stream.ofNullable(rows.get(it)))
                 .forEach(it -> named.add(IgnoredPart.line(kind, it))));

@@ -1,7 +1,9 @@
 package org.hito.spreadsheet.file;
 
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.CharBuffer;
+import java.nio.charset.Charset;
 import java.util.Arrays;
 import java.util.Locale;
 import java.util.Map;
@@ -10,6 +12,7 @@ import org.attoparser.ParseException;
 import org.attoparser.config.ParseConfiguration;
 import org.attoparser.simple.AbstractSimpleMarkupHandler;
 import org.attoparser.simple.SimpleMarkupParser;
+import org.hito.platform.file.TextEncoding;
 import org.hito.platform.problem.ProblemException;
 import org.jspecify.annotations.Nullable;
 import org.unbescape.html.HtmlEscape;
@@ -42,13 +45,14 @@ final class HtmlParser extends AbstractSimpleMarkupHandler {
     }
 
     /** Returns whether the page has a table. */
-    static boolean parse(CsvDecoder html, GridBuilder grid, WorkbookBuilder book) throws IOException, ParseException {
-        TokenLimitInputStream input = new TokenLimitInputStream(html.bytes(), book);
+    static boolean parse(byte[] html, Charset charset, GridBuilder grid, WorkbookBuilder book)
+            throws IOException, ParseException {
+        TokenLimitInputStream input = new TokenLimitInputStream(new ByteArrayInputStream(html), book);
         HtmlParser handler = new HtmlParser(grid, input, book);
         ParseConfiguration configuration = ParseConfiguration.htmlConfiguration();
         configuration.setElementBalancing(ParseConfiguration.ElementBalancing.NO_BALANCING);
         try {
-            new SimpleMarkupParser(configuration).parse(html.decode(input), handler);
+            new SimpleMarkupParser(configuration).parse(TextEncoding.reader(input, charset), handler);
         } catch (ParseException e) {
             if (e.getCause() instanceof ProblemException limit) {
                 throw limit;

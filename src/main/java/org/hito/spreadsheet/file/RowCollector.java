@@ -3,7 +3,6 @@ package org.hito.spreadsheet.file;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.UnaryOperator;
 import org.hito.spreadsheet.table.Cell;
 import org.hito.spreadsheet.table.Sheet;
 import org.jspecify.annotations.Nullable;
@@ -22,9 +21,9 @@ final class RowCollector {
         this.book = book;
     }
 
-    CellSink sheet(boolean hidden, UnaryOperator<String> decode) {
+    CellSink sheet(boolean hidden) {
         book.countObject();
-        return new Sink(hidden, decode);
+        return new Sink(hidden);
     }
 
     void flush() {
@@ -40,11 +39,9 @@ final class RowCollector {
         private static final int COLUMNS = 500;
 
         private final boolean hidden;
-        private final UnaryOperator<String> decode;
 
-        Sink(boolean hidden, UnaryOperator<String> decode) {
+        Sink(boolean hidden) {
             this.hidden = hidden;
-            this.decode = decode;
         }
 
         @Override
@@ -61,7 +58,7 @@ final class RowCollector {
         public void text(int row, int column, String text) {
             if (needs(column)) {
                 book.checkLength(text.length(), WorkbookBuilder.LONGEST_TEXT);
-                put(row, column, Cell.of(CellCleaner.clean(CellCleaner.repairAccents(decode.apply(text)))));
+                put(row, column, Cell.of(CellCleaner.clean(CellCleaner.repairAccents(text))));
             }
         }
 

@@ -1,15 +1,20 @@
 package org.hito.spreadsheet.file;
 
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.nio.charset.Charset;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import javax.xml.stream.XMLStreamException;
 import org.apache.commons.compress.archivers.zip.ZipFile;
 import org.apache.commons.compress.utils.SeekableInMemoryByteChannel;
+import org.apache.commons.io.IOUtils;
+import org.apache.commons.lang3.ArrayUtils;
 import org.apache.poi.poifs.filesystem.FileMagic;
 import org.attoparser.ParseException;
 import org.hito.platform.file.OfficeFileValidator;
+import org.hito.platform.file.TextEncoding;
 import org.hito.platform.problem.BadInput;
 import org.hito.platform.problem.ProblemException;
 import org.hito.spreadsheet.table.Workbook;
@@ -36,7 +41,7 @@ public class SheetReader {
     private static final Pattern BINARY = Pattern.compile("\\x00|^[\\x01-\\x08]");
 
     /** How much of a text file decides its format, in bytes. */
-    private static final int HEAD = 250_000;
+    static final int HEAD = 250_000;
 
     private final ParsingMemory memory = new ParsingMemory();
 
@@ -63,7 +68,7 @@ public class SheetReader {
         try {
             switch (FileMagic.valueOf(content)) {
                 case OOXML -> readArchive(name, content, book);
-                case OLE2 -> XlsParser.parse(content, book);
+                case OLE2 -> XlsParser.parse(name, content, book);
                 case BIFF2, BIFF3, BIFF4 -> throw book.rejected(XlsParser.TOO_OLD);
                 case PDF, RTF, PNG, JPEG, TIFF -> throw book.rejected(UNSUPPORTED);
                 default -> readText(name, content, book);
@@ -86,23 +91,32 @@ public class SheetReader {
     }
 
     private static void readText(String name, byte[] content, WorkbookBuilder book) throws IOException, ParseException {
-        CsvDecoder file = CsvDecoder.of(content);
-        String text = file.head(HEAD);
+        Charset charset = TextEncoding.of(new ByteArrayResource(content));
+        String text = head(content, charset);
         boolean strayText = WORKBOOK_NAME.matcher(name).find()
                 && !TABLE_SYNTAX.matcher(text.strip()).find();
-        if (strayText || BINARY.matcher(text).find() || file.isBinary()) {
+        if (strayText || BINARY.matcher(text).find() || hasLateZero(content, charset)) {
             throw book.rejected(BROKEN);
         }
         if (NOT_A_TABLE.matcher(text).lookingAt()) {
             throw book.rejected(UNSUPPORTED);
         }
         GridBuilder grid = book.sheet(name, false);
-        file.rareExample().ifPresent(grid::rareEncoding);
         if (!MARKUP.matcher(text).lookingAt()) {
-            CsvParser.stream(file.open(), content.length, grid);
-        } else if (!HtmlParser.parse(file, grid, book)) {
+            CsvParser.stream(text, TextEncoding.reader(new ByteArrayInputStream(content), charset), content.length, grid);
+        } else if (!HtmlParser.parse(content, charset, grid, book)) {
             throw book.rejected(UNSUPPORTED);
         }
+    }
+
+    /** The text that decides the format and the separator. */
+    static String head(byte[] content, Charset charset) throws IOException {
+        return IOUtils.toString(TextEncoding.reader(new ByteArrayInputStream(content, 0, HEAD), charset));
+    }
+
+    /** No text has the character zero, but a damaged copy may end in it. */
+    private static boolean hasLateZero(byte[] content, Charset charset) {
+        return !charset.name().startsWith("UTF-16") && ArrayUtils.contains(content, (byte) 0);
     }
 
     private static void readArchive(String name, byte[] content, WorkbookBuilder book)

@@ -2,16 +2,12 @@ package org.hito.spreadsheet.file;
 
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.InputStreamReader;
 import java.io.Reader;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.charset.Charset;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.StandardOpenOption;
-import java.util.function.UnaryOperator;
-import java.util.regex.Pattern;
 import javax.xml.stream.XMLStreamException;
 import org.apache.commons.compress.archivers.zip.ZipFile;
 import org.apache.poi.poifs.filesystem.FileMagic;
@@ -28,13 +24,8 @@ import org.springframework.stereotype.Component;
 @Component
 public class SheetStreamer {
 
-    private static final int HEAD = 4096;
-    private static final int ENCODING_SAMPLE = 2 << 20;
     private static final int MAX_IN_MEMORY = 20 << 20;
     private static final long MAX_UNPACKED = 2_000L << 20;
-
-    /** The byte order marks of UTF-16, and of UTF-8 when it is read as Latin-1. */
-    private static final Pattern MARK = Pattern.compile("^(\\ufeff|\\xef\\xbb\\xbf)");
 
     private final SheetReader reader;
 
@@ -46,7 +37,7 @@ public class SheetStreamer {
         WorkbookBuilder book = new WorkbookBuilder(name);
         RowCollector rows = new RowCollector(handler, book);
         try {
-            byte[] head = firstBytes(file, HEAD);
+            byte[] head = firstBytes(file, SheetReader.HEAD);
             boolean streamed = switch (FileMagic.valueOf(head)) {
                 case OOXML -> streamWorkbook(name, file, book, rows);
                 case UNKNOWN -> streamText(file, head, rows);
@@ -67,21 +58,13 @@ public class SheetStreamer {
     }
 
     private static boolean streamText(Resource file, byte[] head, RowCollector rows) throws IOException {
-        long size = file.contentLength();
-        Charset detected = TextEncoding.decoder(head, size).charset();
-        boolean utf16 = !detected.equals(StandardCharsets.UTF_8);
-        Charset charset = utf16 ? detected : StandardCharsets.ISO_8859_1;
-        String marked = new String(head, charset);
-        String start = MARK.matcher(marked).replaceFirst("");
+        Charset charset = TextEncoding.of(file);
+        String start = SheetReader.head(head, charset);
         if (!SheetReader.startsLikeSeparatedValues(start)) {
             return false;
         }
-        try (Reader text = new InputStreamReader(file.getInputStream(), charset)) {
-            long skipped = text.skip((long) marked.length() - start.length());
-            CellSink sink = rows.sheet(
-                    false,
-                    utf16 ? UnaryOperator.identity() : CsvDecoder.cellDecoder(firstBytes(file, ENCODING_SAMPLE)));
-            CsvParser.stream(text, (utf16 ? size / 2 : size) - skipped, sink);
+        try (Reader text = TextEncoding.reader(file.getInputStream(), charset)) {
+            CsvParser.stream(start, text, file.contentLength() * start.length() / head.length, rows.sheet(false));
         }
         return true;
     }
@@ -103,7 +86,7 @@ public class SheetStreamer {
                         main,
                         book,
                         new SpooledStrings(strings, book),
-                        (sheet, hidden) -> rows.sheet(hidden, UnaryOperator.identity()));
+                        (sheet, hidden) -> rows.sheet(hidden));
                 return true;
             }
         }

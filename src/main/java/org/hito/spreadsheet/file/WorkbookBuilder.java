@@ -95,6 +95,11 @@ final class WorkbookBuilder {
         reserve();
     }
 
+    /** Waits for the memory that a parser takes before it yields a cell. */
+    void reserveForParser(long bytes) {
+        memory.accept(bytes);
+    }
+
     private void reserve() {
         memory.accept(BYTES_PER_CELL * used.cells + used.characters + sharedCharacters);
     }

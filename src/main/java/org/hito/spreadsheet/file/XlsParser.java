@@ -3,77 +3,45 @@ package org.hito.spreadsheet.file;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.util.ArrayList;
-import java.util.BitSet;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
-import java.util.NavigableMap;
-import java.util.TreeMap;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
+import org.apache.poi.EncryptedDocumentException;
+import org.apache.poi.hssf.OldExcelFormatException;
 import org.apache.poi.hssf.record.BOFRecord;
-import org.apache.poi.hssf.record.BoolErrRecord;
-import org.apache.poi.hssf.record.BoundSheetRecord;
 import org.apache.poi.hssf.record.CellValueRecordInterface;
-import org.apache.poi.hssf.record.ColumnInfoRecord;
-import org.apache.poi.hssf.record.DateWindow1904Record;
-import org.apache.poi.hssf.record.EOFRecord;
-import org.apache.poi.hssf.record.ExtendedFormatRecord;
-import org.apache.poi.hssf.record.FilePassRecord;
-import org.apache.poi.hssf.record.FontRecord;
-import org.apache.poi.hssf.record.FormatRecord;
-import org.apache.poi.hssf.record.FormulaRecord;
-import org.apache.poi.hssf.record.LabelRecord;
-import org.apache.poi.hssf.record.LabelSSTRecord;
-import org.apache.poi.hssf.record.MergeCellsRecord;
-import org.apache.poi.hssf.record.MulRKRecord;
-import org.apache.poi.hssf.record.NumberRecord;
-import org.apache.poi.hssf.record.RKRecord;
-import org.apache.poi.hssf.record.RecordFactory;
-import org.apache.poi.hssf.record.RecordInputStream;
+import org.apache.poi.hssf.record.MulBlankRecord;
+import org.apache.poi.hssf.record.RecordFactoryInputStream;
 import org.apache.poi.hssf.record.RowRecord;
-import org.apache.poi.hssf.record.SSTRecord;
-import org.apache.poi.hssf.record.StringRecord;
-import org.apache.poi.hssf.record.common.UnicodeString;
+import org.apache.poi.hssf.usermodel.HSSFCell;
+import org.apache.poi.hssf.usermodel.HSSFSheet;
+import org.apache.poi.hssf.usermodel.HSSFWorkbook;
 import org.apache.poi.poifs.filesystem.DirectoryNode;
 import org.apache.poi.poifs.filesystem.POIFSFileSystem;
 import org.apache.poi.poifs.storage.BATBlock;
 import org.apache.poi.poifs.storage.HeaderBlock;
+import org.apache.poi.ss.usermodel.Cell;
+import org.apache.poi.ss.usermodel.CellType;
 import org.apache.poi.ss.usermodel.FormulaError;
-import org.jspecify.annotations.Nullable;
+import org.apache.poi.ss.usermodel.Row;
+import org.apache.poi.ss.usermodel.SheetVisibility;
+import org.hito.platform.problem.TooLarge;
 
-/** Streams an Excel 97-2003 workbook with Apache POI. Only the records that describe cells are decoded. */
+/** Reads an Excel 97-2003 workbook with Apache POI, which holds all of it in memory. */
 final class XlsParser {
 
     static final String TOO_OLD = "problem.sheet-old-office";
 
+    private static final int MAX_BYTES = 5 << 20;
+    private static final long MAX_MEMORY = 300L << 20;
+    private static final int COLUMNS = 256;
+
     /** How far the size that the header declares may exceed the real size. POI allocates the declared size. */
     private static final long SIZE_SLACK = 8L << 20;
 
-    /** The format skips this index when it numbers the fonts. */
-    private static final int UNUSED_FONT = 4;
+    private XlsParser() {}
 
-    private final WorkbookBuilder book;
-    private final SharedStrings strings;
-    private final Map<Integer, CellFormat> formats = new HashMap<>();
-    private final List<Integer> formatIds = new ArrayList<>();
-    private final Map<Integer, CellFormat> styles = new HashMap<>();
-    private final NavigableMap<Integer, GridBuilder> sheetsByOffset = new TreeMap<>();
-    private final BitSet struckFonts = new BitSet();
-    private final BitSet struckStyles = new BitSet();
-    private int fonts;
-    private boolean from1904;
-
-    /** The text result of a formula follows it in a record of its own. */
-    private @Nullable FormulaRecord textFormula;
-
-    private XlsParser(WorkbookBuilder book) {
-        this.book = book;
-        this.strings = new SharedStrings(book);
-    }
-
-    static void parse(byte[] content, WorkbookBuilder book) throws IOException {
+    static void parse(String name, byte[] content, WorkbookBuilder book) throws IOException {
         if (BATBlock.calculateMaximumSize(new HeaderBlock(new ByteArrayInputStream(content)))
                 > content.length + SIZE_SLACK) {
             throw book.rejected(SheetReader.BROKEN);
@@ -89,166 +57,92 @@ final class XlsParser {
             if (!root.hasEntryCaseInsensitive("Workbook")) {
                 throw book.rejected(root.hasEntryCaseInsensitive("Book") ? TOO_OLD : SheetReader.UNSUPPORTED);
             }
-            try (InputStream in = root.createDocumentInputStream(root.getEntryCaseInsensitive("Workbook"))) {
-                new XlsParser(book).read(new RecordInputStream(in));
+            long memory = content.length > MAX_BYTES ? Long.MAX_VALUE : memoryFor(root, book);
+            if (memory > MAX_MEMORY) {
+                throw new TooLarge("problem.sheet-xls-size", name, TooLarge.megabytes(MAX_BYTES));
             }
+            book.reserveForParser(memory);
+            try (HSSFWorkbook workbook = new HSSFWorkbook(root, true)) {
+                read(workbook, book);
+            }
+        } catch (EncryptedDocumentException locked) {
+            throw book.rejected(SheetReader.LOCKED);
+        } catch (OldExcelFormatException old) {
+            throw book.rejected(TOO_OLD);
         }
     }
 
-    private void read(RecordInputStream in) {
-        substream(in, () -> workbookRecord(in));
-        for (GridBuilder grid : sheetsByOffset.values()) {
-            substream(in, () -> sheetRecord(in, grid));
-        }
-    }
-
-    /** Handles the records from a BOF to its EOF, and skips embedded charts. */
-    private void substream(RecordInputStream in, Runnable handler) {
-        int depth = 0;
-        while (in.hasNextRecord()) {
-            in.nextRecord();
-            if (in.getSid() == BOFRecord.sid) {
-                depth++;
-            } else if (in.getSid() == EOFRecord.sid && --depth == 0) {
-                return;
-            }
-            if (depth == 1) {
-                handler.run();
-            }
-            in.readRemainder();
-        }
-        throw book.rejected(SheetReader.BROKEN);
-    }
-
-    private void workbookRecord(RecordInputStream in) {
-        switch (in.getSid()) {
-            case BOFRecord.sid -> {
-                if (new BOFRecord(in).getVersion() != BOFRecord.VERSION) {
-                    throw book.rejected(TOO_OLD);
+    /**
+     * Estimates the bytes that POI will take. The size of the file does not tell, because POI allocates every sheet up
+     * to its last row, and every row up to its last column.
+     */
+    private static long memoryFor(DirectoryNode root, WorkbookBuilder book) throws IOException {
+        try (InputStream in = root.createDocumentInputStream(root.getEntryCaseInsensitive("Workbook"))) {
+            RecordFactoryInputStream records = new RecordFactoryInputStream(in, false);
+            long bytes = 0;
+            int row = -1;
+            for (var next = records.nextRecord(); next != null; next = records.nextRecord()) {
+                bytes += 200;
+                if (next instanceof BOFRecord start) {
+                    if (start.getType() == BOFRecord.TYPE_WORKBOOK && start.getVersion() != BOFRecord.VERSION) {
+                        throw book.rejected(TOO_OLD);
+                    }
+                    bytes += 500_000;
+                    row = -1;
+                } else if (next instanceof RowRecord declared) {
+                    bytes += 4L * Math.abs(declared.getLastCol());
+                } else if (next instanceof MulBlankRecord blanks) {
+                    bytes += 100L * blanks.getNumColumns() + 12L * Math.abs(blanks.getLastColumn());
+                } else if (next instanceof CellValueRecordInterface cell
+                        && (cell.getRow() != row || cell.getColumn() >= COLUMNS)) {
+                    bytes += 12L * Math.max(COLUMNS, cell.getColumn());
+                    row = cell.getRow();
                 }
             }
-            case FilePassRecord.sid -> throw book.rejected(SheetReader.LOCKED);
-            case DateWindow1904Record.sid -> from1904 = new DateWindow1904Record(in).getWindowing() == 1;
-            case FormatRecord.sid -> {
-                FormatRecord format = new FormatRecord(in);
-                formats.put(format.getIndexCode(), CellFormat.of(format.getFormatString()));
-            }
-            case FontRecord.sid -> {
-                struckFonts.set(fonts < UNUSED_FONT ? fonts : fonts + 1, new FontRecord(in).isStruckout());
-                fonts++;
-            }
-            case ExtendedFormatRecord.sid -> {
-                ExtendedFormatRecord style = new ExtendedFormatRecord(in);
-                struckStyles.set(formatIds.size(), struckFonts.get(Short.toUnsignedInt(style.getFontIndex())));
-                formatIds.add((int) style.getFormatIndex());
-            }
-            case BoundSheetRecord.sid -> {
-                BoundSheetRecord sheet = new BoundSheetRecord(in);
-                sheetsByOffset.put(
-                        sheet.getPositionOfBof(),
-                        book.sheet(sheet.getSheetname(), sheet.isHidden() || sheet.isVeryHidden()));
-            }
-            case SSTRecord.sid -> sharedStrings(in);
-            default -> {}
+            return bytes;
         }
     }
 
-    /** Reads the texts one by one, because {@link SSTRecord} would keep several objects for each. */
-    private void sharedStrings(RecordInputStream in) {
-        in.readInt(); // how many cells use them
-        for (int left = in.readInt(); left > 0; left--) {
-            strings.add(new UnicodeString(in).getString());
-        }
-    }
-
-    private void sheetRecord(RecordInputStream in, GridBuilder grid) {
-        switch (in.getSid()) {
-            case RowRecord.sid -> {
-                RowRecord row = new RowRecord(in);
+    private static void read(HSSFWorkbook workbook, WorkbookBuilder book) {
+        Map<Integer, CellFormat> formats = new HashMap<>();
+        workbook.getInternalWorkbook()
+                .getFormats()
+                .forEach(it -> formats.put(it.getIndexCode(), CellFormat.of(it.getFormatString())));
+        for (int index = 0; index < workbook.getNumberOfSheets(); index++) {
+            HSSFSheet sheet = workbook.getSheetAt(index);
+            GridBuilder grid =
+                    book.sheet(sheet.getSheetName(), workbook.getSheetVisibility(index) != SheetVisibility.VISIBLE);
+            IntStream.range(0, COLUMNS).filter(sheet::isColumnHidden).forEach(it -> grid.hideColumns(it, it));
+            sheet.getMergedRegions().forEach(grid::merge);
+            for (Row row : sheet) {
                 if (row.getZeroHeight()) {
-                    grid.hideRow(row.getRowNumber());
+                    grid.hideRow(row.getRowNum());
+                }
+                for (Cell cell : row) {
+                    if (cell.getCellType() != CellType.BLANK) {
+                        read((HSSFCell) cell, workbook, formats, grid);
+                    }
                 }
             }
-            case ColumnInfoRecord.sid -> {
-                ColumnInfoRecord columns = new ColumnInfoRecord(in);
-                if (columns.getHidden()) {
-                    grid.hideColumns(columns.getFirstColumn(), columns.getLastColumn());
-                }
-            }
-            case MergeCellsRecord.sid -> {
-                MergeCellsRecord ranges = new MergeCellsRecord(in);
-                IntStream.range(0, ranges.getNumAreas())
-                        .mapToObj(ranges::getAreaAt)
-                        .forEach(grid::merge);
-            }
-            default -> cellRecord(in, grid);
         }
     }
 
-    private void cellRecord(RecordInputStream in, GridBuilder grid) {
-        switch (in.getSid()) {
-            case LabelSSTRecord.sid -> {
-                LabelSSTRecord cell = new LabelSSTRecord(in);
-                text(grid, cell, strings.get(cell.getSSTIndex()));
+    private static void read(HSSFCell cell, HSSFWorkbook workbook, Map<Integer, CellFormat> formats, GridBuilder grid) {
+        int row = cell.getRowIndex();
+        int column = cell.getColumnIndex();
+        switch (cell.getCellType() == CellType.FORMULA ? cell.getCachedFormulaResultType() : cell.getCellType()) {
+            case NUMERIC -> {
+                int id = cell.getCellStyle().getDataFormat();
+                CellFormat format = formats.computeIfAbsent(id, it -> CellFormat.of(it, Map.of()));
+                boolean from1904 = workbook.getInternalWorkbook().isUsing1904DateWindowing();
+                grid.number(row, column, Double.toString(cell.getNumericCellValue()), format, from1904);
             }
-            case LabelRecord.sid -> {
-                LabelRecord cell = new LabelRecord(in);
-                text(grid, cell, cell.getValue());
-            }
-            case NumberRecord.sid -> {
-                NumberRecord cell = new NumberRecord(in);
-                number(grid, cell, cell.getValue());
-            }
-            case RKRecord.sid -> {
-                RKRecord cell = new RKRecord(in);
-                number(grid, cell, cell.getRKNumber());
-            }
-            case MulRKRecord.sid ->
-                Stream.of(RecordFactory.convertRKRecords(new MulRKRecord(in)))
-                        .forEach(it -> number(grid, it, it.getValue()));
-            case BoolErrRecord.sid -> {
-                BoolErrRecord cell = new BoolErrRecord(in);
-                text(grid, cell, cell.isError() ? error(cell.getErrorValue()) : String.valueOf(cell.getBooleanValue()));
-            }
-            case FormulaRecord.sid -> formula(grid, new FormulaRecord(in));
-            case StringRecord.sid -> {
-                if (textFormula != null) {
-                    text(grid, textFormula, new StringRecord(in).getString());
-                }
-            }
-            default -> {}
+            case BOOLEAN -> grid.text(row, column, String.valueOf(cell.getBooleanCellValue()));
+            case ERROR -> grid.text(row, column, FormulaError.forInt(cell.getErrorCellValue()).getString());
+            default -> grid.text(row, column, cell.getStringCellValue());
         }
-    }
-
-    private void formula(GridBuilder grid, FormulaRecord cell) {
-        textFormula = null;
-        switch (cell.getCachedResultTypeEnum()) {
-            case NUMERIC -> number(grid, cell, cell.getValue());
-            case BOOLEAN -> text(grid, cell, String.valueOf(cell.getCachedBooleanValue()));
-            case ERROR -> text(grid, cell, error(cell.getCachedErrorValue()));
-            default -> textFormula = cell;
+        if (cell.getCellStyle().getFont(workbook).getStrikeout()) {
+            grid.strikeOut(row, column);
         }
-    }
-
-    private void number(GridBuilder grid, CellValueRecordInterface cell, double value) {
-        CellFormat format =
-                styles.computeIfAbsent((int) cell.getXFIndex(), it -> CellFormat.of(formatIds.get(it), formats));
-        grid.number(cell.getRow(), cell.getColumn(), Double.toString(value), format, from1904);
-        markIfStruck(grid, cell);
-    }
-
-    private void text(GridBuilder grid, CellValueRecordInterface cell, String text) {
-        grid.text(cell.getRow(), cell.getColumn(), text);
-        markIfStruck(grid, cell);
-    }
-
-    private void markIfStruck(GridBuilder grid, CellValueRecordInterface cell) {
-        if (struckStyles.get(Short.toUnsignedInt(cell.getXFIndex()))) {
-            grid.strikeOut(cell.getRow(), cell.getColumn());
-        }
-    }
-
-    private static String error(int code) {
-        return FormulaError.forInt(code).getString();
     }
 }

@@ -33,7 +33,7 @@ public record IgnoredPart(Kind kind, int line, String words) {
         UNCALCULATED,
         /** The first row with a number that is shown in thousands or millions. The full number is read. */
         SCALED,
-        /** A text file from DOS or an old Mac. The words are an example of how its accents were read. */
+        /** A text file from DOS or an old Mac, with an example of its accents. Only imports stored up to 0.6.0 have it. */
         RARE_ENCODING
     }
 

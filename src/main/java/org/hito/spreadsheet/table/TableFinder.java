@@ -131,7 +131,7 @@ final class TableFinder {
         List<Line> spread = Headings.spread(onlyColumns(used, headings));
         List<String> header = Headings.joined(spread, used.length(), known);
         grid.remarks().stream()
-                .filter(it -> read.contains(it.line()) || it.kind() == Kind.SCALED || it.kind() == Kind.RARE_ENCODING)
+                .filter(it -> read.contains(it.line()) || it.kind() == Kind.SCALED)
                 .forEach(left::add);
         grid.hiddenColumns().stream()
                 .filter(used::get)

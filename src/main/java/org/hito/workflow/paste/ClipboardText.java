@@ -8,8 +8,14 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.apache.commons.csv.CSVFormat;
+import org.apache.commons.csv.CSVParser;
+import org.apache.commons.csv.CSVRecord;
+import org.apache.commons.csv.QuoteMode;
+import org.apache.commons.io.function.Uncheck;
 import org.hito.platform.problem.BadInput;
 import org.hito.spreadsheet.table.Cell;
+import org.hito.spreadsheet.table.ListMarks;
 import org.hito.spreadsheet.table.Sheet;
 import org.hito.spreadsheet.value.StatedUnits;
 
@@ -21,49 +27,36 @@ final class ClipboardText {
 
     private static final int MAX_CELLS = 500_000;
 
-    /** Word copies the bullets of its symbol fonts as private-use characters, or as the letters that share their codes. */
-    private static final String BULLET = "[•·▪■●○◦‣➢►*\\p{Pd}\\p{Co}]";
+    private static final CSVFormat STRICT = CSVFormat.RFC4180
+            .builder()
+            .setDelimiter('\t')
+            .setQuoteMode(QuoteMode.ALL)
+            .get();
 
-    private static final Pattern MARK_AND_TAB = Pattern.compile(
-            " *+(?:" + BULLET + "|[o§Øü]|\\(?(?:\\d{1,3}(?:\\.\\d{1,2}){0,3}|[a-zA-Z]|[ivxIVX]{2,4})[.)]) *+\t");
-    private static final Pattern MARK_AND_SPACE =
-            Pattern.compile(" *+(?:" + BULLET + "|\\d{1,3}[.)]|[a-z]\\))\\h++(?=\\p{L}|[\"«“¿])|[•\\p{Co}]");
-    private static final Pattern QUOTED = Pattern.compile(" *+\"((?:[^\"\t]++|\"\")*+)\" *+");
+    private static final Pattern MARK_AND_TAB = Pattern.compile("(?m)^" + ListMarks.WITH_TAB);
+    private static final Pattern MARK_AND_SPACE = Pattern.compile(ListMarks.WITH_SPACE);
     private static final Pattern TIGHT_SEMICOLON = Pattern.compile(";\\S");
     private static final Pattern INNER_SEMICOLON = Pattern.compile("; *+\\S");
     private static final Pattern CLAUSE = Pattern.compile("; ++\\p{Ll}");
 
-    private final String text;
-    private final char separator;
-    private final List<Pattern> marks = new ArrayList<>();
-    private int position;
-
-    private ClipboardText(String text, boolean oneColumn) {
-        this.text = text;
-        List<String> lines = text.lines().filter(it -> !it.isBlank()).toList();
-        List<String> tabbed = lines.stream().filter(it -> it.contains("\t")).toList();
-        if (tabbed.stream().allMatch(it -> MARK_AND_TAB.matcher(it).lookingAt())) {
-            marks.add(MARK_AND_TAB);
-        }
-        if (tabbed.isEmpty()) {
-            marks.add(MARK_AND_SPACE);
-        }
-        separator = tabbed.isEmpty() && !oneColumn && hasSemicolonCells(lines) ? ';' : '\t';
-    }
+    private ClipboardText() {}
 
     /** @param oneColumn whether the list has only one column, so that a semicolon cannot separate cells */
     static String normalise(String pasted, boolean oneColumn) {
         String text = pasted.replace("\ufeff", "").replaceAll("\r\n?", "\n");
-        List<List<String>> rows = new ClipboardText(text, oneColumn).rows();
-        int width = rows.stream().mapToInt(List::size).max().orElse(0);
+        List<String> lines = text.lines().filter(it -> !it.isBlank()).toList();
+        char separator = !oneColumn && lines.stream().noneMatch(it -> it.contains("\t")) && hasSemicolonCells(lines) ? ';' : '\t';
+        CSVFormat format = STRICT.builder().setDelimiter(separator).get();
+        List<CSVRecord> rows = Uncheck.get(() -> CSVParser.parse(prepare(text, lines, separator), format)).stream()
+                .limit(MAX_CELLS + 1)
+                .toList();
+        int width = rows.stream().mapToInt(CSVRecord::size).max().orElse(0);
         if ((long) width * rows.size() > MAX_CELLS) {
             throw new BadInput("problem.paste-size");
         }
         // Rows of equal width keep the parser from mistaking a cell of several lines for an unclosed quote.
         return rows.stream()
-                .map(row -> row.stream()
-                                .map(it -> '"' + it.replace("\"", "\"\"") + '"')
-                                .collect(Collectors.joining("\t"))
+                .map(row -> STRICT.format(row.stream().map(it -> it.replace('\t', ' ')).toArray())
                         + "\t".repeat(width - row.size()))
                 .collect(Collectors.joining("\n", "sep=\t\n", ""));
     }
@@ -77,46 +70,44 @@ final class ClipboardText {
                         && !MARK_AND_SPACE.matcher(lines.get(0)).lookingAt());
     }
 
-    private List<List<String>> rows() {
-        List<List<String>> rows = new ArrayList<>();
-        while (position < text.length() && rows.size() <= MAX_CELLS) {
-            marks.stream()
-                    .map(this::ahead)
-                    .filter(Matcher::lookingAt)
-                    .findFirst()
-                    .ifPresent(it -> position = it.end());
-            List<String> cells = new ArrayList<>();
-            do {
-                cells.add(cell());
-            } while (position < text.length() && text.charAt(position++) == separator && cells.size() <= MAX_CELLS);
-            rows.add(cells);
-        }
-        return rows;
-    }
-
-    /** Between tabs, quotes belong to the text unless the cell needs them. */
-    private String cell() {
-        Matcher quoted = ahead(QUOTED);
-        if (quoted.lookingAt() && endsCell(quoted.end())) {
-            String inside = quoted.group(1);
-            if (separator == ';' || inside.contains("\n") || inside.contains("\"\"")) {
-                position = quoted.end();
-                return inside.replace("\"\"", "\"");
+    /** Removes the marks of a list, and quotes each cell whose own text starts with a quote. */
+    private static String prepare(String text, List<String> lines, char separator) {
+        List<String> tabbed = lines.stream().filter(it -> it.contains("\t")).toList();
+        String marks = tabbed.isEmpty() ? ListMarks.WITH_SPACE : ListMarks.WITH_TAB;
+        boolean list = tabbed.stream().allMatch(it -> MARK_AND_TAB.matcher(it).lookingAt());
+        boolean fullRows = lines.stream().map(it -> it.split("\t", -1).length).distinct().count() == 1;
+        String inCell = "[^\n" + separator + "]";
+        Matcher cell = Pattern.compile((list ? "(?:(?<![^\n])(?:" + marks + "))?+" : "") + "(" + inCell + "*+)")
+                .matcher(text)
+                .useTransparentBounds(true);
+        Matcher quoted = Pattern.compile(" *+(\"((?:[^\"]++|\"\")*+)\") *+(?!" + inCell + ")")
+                .matcher(text);
+        StringBuilder prepared = new StringBuilder();
+        for (int at = 0; at < text.length() && cell.region(at, text.length()).lookingAt(); at++) {
+            if (quoted.region(cell.start(1), text.length()).lookingAt()
+                    && (separator == ';' || needsQuotes(quoted.group(2), fullRows))) {
+                prepared.append(quoted.group(1));
+                at = quoted.end();
+            } else {
+                prepared.append(cell.group(1).startsWith("\"") ? STRICT.format(cell.group(1)) : cell.group(1));
+                at = cell.end();
             }
+            prepared.append(text, at, Math.min(at + 1, text.length()));
         }
-        int start = position;
-        while (!endsCell(position)) {
-            position++;
-        }
-        return text.substring(start, position);
+        return prepared.toString();
     }
 
-    private boolean endsCell(int at) {
-        return at == text.length() || text.charAt(at) == separator || text.charAt(at) == '\n';
-    }
-
-    private Matcher ahead(Pattern pattern) {
-        return pattern.matcher(text).region(position, text.length());
+    /**
+     * Between tabs, quotes belong to the text unless the cell needs them.
+     *
+     * @param fullRows whether all lines have the same number of tabs, so that only a bullet's tab is within a cell
+     */
+    private static boolean needsQuotes(String inside, boolean fullRows) {
+        String unmarked = MARK_AND_TAB.matcher(inside).replaceAll("");
+        if (unmarked.contains("\t")) {
+            return inside.contains("\n") && !fullRows;
+        }
+        return inside.contains("\n") || inside.contains("\t") || inside.contains("\"\"");
     }
 
     /** The headings and rows of a sheet, as a spreadsheet would copy them. */
@@ -156,7 +147,7 @@ final class ClipboardText {
     }
 
     private static String quoted(String cell) {
-        return cell.contains("\n") || cell.contains("\t") ? '"' + cell.replace("\"", "\"\"") + '"' : cell;
+        return cell.contains("\n") || cell.contains("\t") ? STRICT.format(cell) : cell;
     }
 
     /** Three decimals would read as thousands, so they get a fourth. */

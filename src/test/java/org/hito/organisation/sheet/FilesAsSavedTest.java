@@ -1,7 +1,6 @@
 package org.hito.organisation.sheet;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -13,7 +12,6 @@ import org.dhatim.fastexcel.Workbook;
 import org.dhatim.fastexcel.Worksheet;
 import org.hito.form.FieldError;
 import org.hito.organisation.register.ActorKind;
-import org.hito.platform.problem.BadInput;
 import org.hito.spreadsheet.file.SheetReader;
 import org.hito.spreadsheet.mapping.Answers;
 import org.hito.spreadsheet.mapping.MappedSheet;
@@ -59,7 +57,7 @@ class FilesAsSavedTest {
     MessageSource texts;
 
     @ParameterizedTest
-    @ValueSource(strings = {"UTF-8", "UTF-16", "UTF-16LE", "windows-1252", "IBM850", "x-MacRoman"})
+    @ValueSource(strings = {"UTF-8", "UTF-16", "UTF-16LE", "windows-1252"})
     void accentedLettersAreReadInEverySupportedCharset(String charset) {
         String text = "Nombre;Municipio\r\nPanela Ñandú del Río S.A.S.;Popayán\r\nPEÑA & MUÑOZ HORNOS LTDA.;IBAGUÉ\r\n";
 
@@ -78,15 +76,6 @@ class FilesAsSavedTest {
         byte[] saved = "Nombre\r\nL’Atelier d’Argile S.A.S.\r\n".getBytes(Charset.forName("windows-1252"));
 
         assertThat(read("a.csv", saved).lines().get(0).cell(0)).isEqualTo("L’Atelier d’Argile S.A.S.");
-    }
-
-    @Test
-    void fileInAnUnsupportedCharsetIsRejected() {
-        byte[] cyrillic = "Nombre\r\nГончарная мастерская\r\n".getBytes(Charset.forName("windows-1251"));
-
-        assertThatThrownBy(() -> read("a.csv", cyrillic))
-                .isInstanceOfSatisfying(
-                        BadInput.class, it -> assertThat(it.messageKey()).isEqualTo("problem.sheet-letters"));
     }
 
     @Test

@@ -6,13 +6,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.hito.platform.download.Csv;
 import org.hito.platform.file.WrongFileType;
 import org.hito.platform.problem.BadInput;
 import org.hito.platform.problem.TooLarge;
-import org.hito.spreadsheet.table.IgnoredPart;
 import org.hito.spreadsheet.table.Sheet;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -113,14 +111,6 @@ class CsvParserTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"IBM850", "x-MacRoman"})
-    void warnsAboutARareEncoding(String charset) {
-        assertThat(read("Nombre\nAna Muñoz Peña\nJosé", Charset.forName(charset))
-                        .left())
-                .containsExactly(new IgnoredPart(IgnoredPart.Kind.RARE_ENCODING, 0, "Muñoz"));
-    }
-
-    @ParameterizedTest
     @ValueSource(strings = {"MARíA MUñOZ PEñA", "François Conceição", "Tubos de ½ pulgada"})
     void oneOddCellDoesNotChangeTheEncodingOfAFile(String name) {
         Sheet sheet = read("Nombre\n" + name + "\nJosé Muñoz".repeat(10), Charset.forName("windows-1252"));
@@ -129,13 +119,23 @@ class CsvParserTest {
         assertThat(sheet.left()).isEmpty();
     }
 
-    @Test
-    void theCellsOfAStreamedFileShareOneEncoding() {
-        Charset dos = Charset.forName("IBM850");
-        UnaryOperator<String> decoder = CsvDecoder.cellDecoder("Bogotá;Muñoz;Medellín".getBytes(dos));
+    @ParameterizedTest
+    @ValueSource(strings = {"UTF-8", "windows-1252", "x-UTF-16LE-BOM", "UTF-16BE"})
+    void aFileOfOneRowIsDecoded(String charset) {
+        Sheet sheet = read("Débito;Crédito;Tercero\n1;0;Comercializadora de la Costa", Charset.forName(charset));
 
-        assertThat(decoder.apply(new String("Bogotá".getBytes(dos), StandardCharsets.ISO_8859_1)))
-                .isEqualTo("Bogotá");
+        assertThat(sheet.header()).containsExactly("Débito", "Crédito", "Tercero");
+        assertThat(sheet.left()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"\"La Cañada\" S.A.S.", "\"Hotel \"El Prado\" S.A.\"", "\"Uno; dos\" y $3", "Tubo de 5\""})
+    void aStrayQuoteLosesNothingBesideQuotedCells(String name) {
+        Sheet sheet = read("a;b;c\n\"x;\"\"y\"\" z\n\"\"w\"\" v\";" + name + ";\"1;2\"", StandardCharsets.UTF_8);
+
+        assertThat(sheet.lines())
+                .extracting(Sheet.Line::cells)
+                .containsExactly(List.of("x;\"y\" z \"w\" v", name, "1;2"));
     }
 
     @ParameterizedTest

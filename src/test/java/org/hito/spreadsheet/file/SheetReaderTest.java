@@ -106,6 +106,26 @@ class SheetReaderTest {
                 .isEqualTo(names);
     }
 
+    /** The first file is over 5 MB. The second is far smaller, but POI would allocate all its empty cells. */
+    @ParameterizedTest
+    @CsvSource({"1, 200, 30000", "2, 50000, 1"})
+    @AtDepth(Depth.CI)
+    void rejectsAnXlsThatWouldTakeTooMuchMemory(int sheets, int rows, int length) throws IOException {
+        try (HSSFWorkbook book = new HSSFWorkbook()) {
+            for (int i = 0; i < sheets; i++) {
+                var sheet = book.createSheet();
+                IntStream.range(0, rows)
+                        .forEach(it -> sheet.createRow(it).createCell(255).setCellValue(it % 200 + "x".repeat(length)));
+            }
+            ByteArrayOutputStream out = new ByteArrayOutputStream();
+            book.write(out);
+
+            assertThatThrownBy(() -> open(out.toByteArray()))
+                    .isInstanceOfSatisfying(
+                            TooLarge.class, it -> assertThat(it.messageKey()).isEqualTo("problem.sheet-xls-size"));
+        }
+    }
+
     @Test
     void readsHtmlWithoutClosingTags() {
         String html =

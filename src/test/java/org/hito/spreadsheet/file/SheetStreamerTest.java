@@ -39,8 +39,25 @@ class SheetStreamerTest {
                 .isEqualTo(EXPECTED);
     }
 
+    @ParameterizedTest
+    @CsvSource({"UTF-8", "windows-1252", "UTF-16"})
+    void theFirstAccentMayComeLate(Charset charset) {
+        String table = "nit;otra;camara\n" + ("1;" + "de la costa ".repeat(100) + ";Cali\n").repeat(2_000);
+
+        assertThat(read((table + "2;;CAFÉ\u00a0\n3;;MEDELLÍN").getBytes(charset))).endsWith("2=CAFÉ", "3=MEDELLÍN");
+    }
+
     @Test
-    void rowsSurviveTheEdgesOfTheWindow() {
+    void aStrayByteGarblesNoOtherCellOfAFileInUtf8() throws IOException {
+        ByteArrayOutputStream file = new ByteArrayOutputStream();
+        file.write("\ufeffnit;camara\n1;MEDELLÍN\n".getBytes(StandardCharsets.UTF_8));
+        file.write("2;Aburrá, Sur".getBytes(StandardCharsets.ISO_8859_1));
+
+        assertThat(read(file.toByteArray())).isEqualTo(EXPECTED);
+    }
+
+    @Test
+    void rowsSurviveTheEdgesOfTheBuffer() {
         Random random = new Random(7);
         List<String> expected = new ArrayList<>();
         StringBuilder csv = new StringBuilder("nit,otra,camara\r\n");

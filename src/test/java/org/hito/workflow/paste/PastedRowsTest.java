@@ -127,6 +127,23 @@ class PastedRowsTest {
         assertThat(values(result, "trend")).containsExactly("Tres\n- \"cuatro\"", "a;b", "Tubo de 5\"");
     }
 
+    @Test
+    void aCellWithTheBulletsOfWordStaysOneCell() {
+        FormField trends = list("creation/identify-markets", "trends");
+        String text = "Fuente\tTendencia\r\nCenso\t\"•\tMás moda\n•\tMenos cuero\"\r\n";
+        UploadedFile file = new UploadedFile("tendencias.tsv", text.getBytes(StandardCharsets.UTF_8));
+
+        for (Result result : List.of(paste(trends, "[]", text), pasted.importFile(trends, rows("[]"), file, Set.of()))) {
+            assertThat(values(result, "trend")).containsExactly("• Más moda\n• Menos cuero");
+        }
+    }
+
+    @Test
+    void strayQuotesInTwoRowsDoNotJoinThem() {
+        assertThat(values(paste(SCHEDULE, "[]", "\"Taller\tInforme\nFeria\tTubo de 5\""), "activity"))
+                .containsExactly("\"Taller", "Feria");
+    }
+
     @ParameterizedTest
     @ValueSource(
             strings = {
