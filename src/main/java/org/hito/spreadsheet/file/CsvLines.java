@@ -64,7 +64,10 @@ final class CsvLines extends Reader {
     /** Every line but the first of a row starts within a quoted cell. */
     private void offerLine() {
         String opening = lines.size() > 1 ? "\"" : "";
-        String text = quoted.matcher(opening + lines.getLast()).replaceAll(this::protect);
+        String text = opening + lines.getLast();
+        if (text.contains("\"")) {
+            text = quoted.matcher(text).replaceAll(this::protect);
+        }
         line = new StringReader(text.substring(opening.length()) + "\n");
     }
 
