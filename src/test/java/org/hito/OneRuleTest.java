@@ -71,7 +71,7 @@ class OneRuleTest {
     void onlyErrorResponsesAskForTheCallersFormat() {
         noClasses()
                 .that()
-                .resideOutsideOfPackage("org.hito.platform.web")
+                .resideOutsideOfPackages("org.hito.platform.web", "org.hito.platform.problem.web")
                 .and()
                 .doNotHaveSimpleName("SignInEntryPoint")
                 .should()

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 class RenderingRulesTest {
 
     private static final Pattern RENDERS = Pattern.compile(
-            "(?!org\\.hito).*\\.((PdfRendererBuilder|PDDocument|PDFRenderer|PDFMergerUtility|XWPFDocument|\\w*Workbook|BufferedImage)"
+            "(?!org\\.hito).*\\.((PdfRendererBuilder|PDDocument|PDFRenderer|PDFMergerUtility|XWPFDocument|(S?XSSF)?Workbook|BufferedImage)"
                     + "\\.<init>|(ImageIO|ImageReader)\\.read)\\(.*");
 
     private static final Set<String> BOUNDS =

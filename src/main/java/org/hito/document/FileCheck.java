@@ -15,13 +15,13 @@ import java.util.HexFormat;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import org.hito.platform.lock.Permits;
 import java.util.regex.Pattern;
 import org.apache.commons.codec.digest.DigestUtils;
 import org.apache.tika.Tika;
 import org.hito.platform.file.FileNames;
 import org.hito.platform.file.OfficeFileValidator;
 import org.hito.platform.file.WrongFileType;
+import org.hito.platform.lock.Permits;
 import org.hito.platform.problem.BadInput;
 import org.springframework.core.io.FileSystemResource;
 import org.springframework.core.io.InputStreamSource;
@@ -146,8 +146,9 @@ public class FileCheck {
     }
 
     private void requireOpens(String name, Path file) throws IOException {
-        try (var _ = openPdfs.take("problem.busy-rendering"); UploadedPdf pdf = new UploadedPdf(name, file, timeLimit)) {
+        try (var _ = openPdfs.take("problem.busy-rendering");
+                UploadedPdf pdf = new UploadedPdf(name, file, timeLimit)) {
             pdf.requireOpens();
-        } 
+        }
     }
 }

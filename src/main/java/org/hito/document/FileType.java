@@ -15,9 +15,15 @@ enum FileType {
     JPEG("image/jpeg", null, "jpg", "jpeg", "jfif"),
     WEBP("image/webp", null, "webp"),
     HEIC("image/heic", null, "heic", "heif"),
-    DOCX("application/vnd.openxmlformats-officedocument.wordprocessingml.document", OfficeFileValidator.DOCUMENT, "docx"),
+    DOCX(
+            "application/vnd.openxmlformats-officedocument.wordprocessingml.document",
+            OfficeFileValidator.DOCUMENT,
+            "docx"),
     XLSX("application/vnd.openxmlformats-officedocument.spreadsheetml.sheet", OfficeFileValidator.WORKBOOK, "xlsx"),
-    PPTX("application/vnd.openxmlformats-officedocument.presentationml.presentation", OfficeFileValidator.SLIDES, "pptx"),
+    PPTX(
+            "application/vnd.openxmlformats-officedocument.presentationml.presentation",
+            OfficeFileValidator.SLIDES,
+            "pptx"),
     ODT("application/vnd.oasis.opendocument.text", OfficeFileValidator.OPEN_DOCUMENT, "odt"),
     ODS("application/vnd.oasis.opendocument.spreadsheet", OfficeFileValidator.OPEN_DOCUMENT, "ods"),
     ODP("application/vnd.oasis.opendocument.presentation", OfficeFileValidator.OPEN_DOCUMENT, "odp"),

@@ -101,7 +101,8 @@ public final class UploadedPdf extends PDFParser implements Closeable {
     public @Nullable COSBase dereferenceCOSObject(COSObject reference) throws IOException {
         try {
             COSBase value = super.dereferenceCOSObject(reference);
-            damaged |= initialParseDone && value == null && !document.getTrailer().containsKey(COSName.SIZE);
+            damaged |=
+                    initialParseDone && value == null && !document.getTrailer().containsKey(COSName.SIZE);
             return value;
         } catch (IOException unreadable) {
             damaged = true;

@@ -67,7 +67,8 @@ class EvidenceUploadTest {
         String form = "/initiatives/" + stage.initiative() + "/funding/new";
 
         assertThat(submit(415, form, "evidence", "purpose", "a.pdf", DAMAGED)).contains("«a.pdf» está dañado", TYPED);
-        assertThat(submit(413, form, "evidence", "purpose", "a.zip", TOO_MANY)).contains("archivos en su interior", TYPED);
+        assertThat(submit(413, form, "evidence", "purpose", "a.zip", TOO_MANY))
+                .contains("archivos en su interior", TYPED);
     }
 
     @Test
@@ -75,7 +76,8 @@ class EvidenceUploadTest {
         String form = "/comments/tasks/" + fixture.open(stage).get(0).id();
 
         assertThat(submit(422, form, "attachment", "text", "a.pdf", DAMAGED)).contains("«a.pdf» está dañado", TYPED);
-        assertThat(submit(422, form, "attachment", "text", "a.zip", TOO_MANY)).contains("archivos en su interior", TYPED);
+        assertThat(submit(422, form, "attachment", "text", "a.zip", TOO_MANY))
+                .contains("archivos en su interior", TYPED);
     }
 
     @Test

@@ -70,7 +70,7 @@ public final class TextEncoding {
      *
      * @param length of the whole file, in bytes
      */
-    public static CharsetDecoder decoder(byte[] head, long length) {
+    private static CharsetDecoder decoder(byte[] head, long length) {
         if (head.length >= 2) {
             Charset utf16 = MARKS.get((head[0] & 0xff) << 8 | head[1] & 0xff);
             if (utf16 == null && length % 2 == 0 && (head[0] == 0) != (head[1] == 0)) {

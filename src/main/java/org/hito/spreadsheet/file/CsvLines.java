@@ -92,7 +92,9 @@ final class CsvLines extends Reader {
         for (; ; next = source.read()) {
             position++;
             if (++rowLength > LONGEST_ROW) {
-                throw lines.isEmpty() ? new TooLarge("problem.sheet-row-length", rowNumber, LONGEST_ROW) : unclosedQuote();
+                throw lines.isEmpty()
+                        ? new TooLarge("problem.sheet-row-length", rowNumber, LONGEST_ROW)
+                        : unclosedQuote();
             }
             if (next < 0 || next == '\n' || next == '\r') {
                 break;

@@ -55,7 +55,8 @@ final class CsvParser {
             lines.offer(separator);
             CSVRecord cells;
             try {
-                cells = parsers.computeIfAbsent(separator, it -> records(lines, it)).next();
+                cells = parsers.computeIfAbsent(separator, it -> records(lines, it))
+                        .next();
             } catch (UncheckedIOException e) {
                 throw e.getCause() instanceof CSVException ? lines.unclosedQuote() : e;
             }
@@ -88,7 +89,10 @@ final class CsvParser {
     private static boolean areSeveralRows(List<String> lines, char separator, int width) {
         return lines.size() > 1
                 && width > 1
-                && lines.stream().filter(it -> separators(it, separator) >= width - 1).count() > 1;
+                && lines.stream()
+                                .filter(it -> separators(it, separator) >= width - 1)
+                                .count()
+                        > 1;
     }
 
     /** Does not count those in quoted cells or after a bullet, or punctuation, which is followed by a space. */

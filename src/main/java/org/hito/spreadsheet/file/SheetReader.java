@@ -103,7 +103,8 @@ public class SheetReader {
         }
         GridBuilder grid = book.sheet(name, false);
         if (!MARKUP.matcher(text).lookingAt()) {
-            CsvParser.stream(text, TextEncoding.reader(new ByteArrayInputStream(content), charset), content.length, grid);
+            CsvParser.stream(
+                    text, TextEncoding.reader(new ByteArrayInputStream(content), charset), content.length, grid);
         } else if (!HtmlParser.parse(content, charset, grid, book)) {
             throw book.rejected(UNSUPPORTED);
         }

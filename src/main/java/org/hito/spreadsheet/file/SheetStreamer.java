@@ -82,11 +82,7 @@ public class SheetStreamer {
                 }
                 SheetReader.requireSafe(OfficeFileValidator.rejectionReason(name, file, main, MAX_UNPACKED), book);
                 XlsxParser.parse(
-                        zip,
-                        main,
-                        book,
-                        new SpooledStrings(strings, book),
-                        (sheet, hidden) -> rows.sheet(hidden));
+                        zip, main, book, new SpooledStrings(strings, book), (sheet, hidden) -> rows.sheet(hidden));
                 return true;
             }
         }

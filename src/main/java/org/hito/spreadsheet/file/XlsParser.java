@@ -138,7 +138,11 @@ final class XlsParser {
                 grid.number(row, column, Double.toString(cell.getNumericCellValue()), format, from1904);
             }
             case BOOLEAN -> grid.text(row, column, String.valueOf(cell.getBooleanCellValue()));
-            case ERROR -> grid.text(row, column, FormulaError.forInt(cell.getErrorCellValue()).getString());
+            case ERROR ->
+                grid.text(
+                        row,
+                        column,
+                        FormulaError.forInt(cell.getErrorCellValue()).getString());
             default -> grid.text(row, column, cell.getStringCellValue());
         }
         if (cell.getCellStyle().getFont(workbook).getStrikeout()) {

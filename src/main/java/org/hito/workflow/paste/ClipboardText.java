@@ -45,7 +45,9 @@ final class ClipboardText {
     static String normalise(String pasted, boolean oneColumn) {
         String text = pasted.replace("\ufeff", "").replaceAll("\r\n?", "\n");
         List<String> lines = text.lines().filter(it -> !it.isBlank()).toList();
-        char separator = !oneColumn && lines.stream().noneMatch(it -> it.contains("\t")) && hasSemicolonCells(lines) ? ';' : '\t';
+        char separator = !oneColumn && lines.stream().noneMatch(it -> it.contains("\t")) && hasSemicolonCells(lines)
+                ? ';'
+                : '\t';
         CSVFormat format = STRICT.builder().setDelimiter(separator).get();
         List<CSVRecord> rows = Uncheck.get(() -> CSVParser.parse(prepare(text, lines, separator), format)).stream()
                 .limit(MAX_CELLS + 1)
@@ -56,7 +58,8 @@ final class ClipboardText {
         }
         // Rows of equal width keep the parser from mistaking a cell of several lines for an unclosed quote.
         return rows.stream()
-                .map(row -> STRICT.format(row.stream().map(it -> it.replace('\t', ' ')).toArray())
+                .map(row -> STRICT.format(
+                                row.stream().map(it -> it.replace('\t', ' ')).toArray())
                         + "\t".repeat(width - row.size()))
                 .collect(Collectors.joining("\n", "sep=\t\n", ""));
     }
@@ -75,7 +78,8 @@ final class ClipboardText {
         List<String> tabbed = lines.stream().filter(it -> it.contains("\t")).toList();
         String marks = tabbed.isEmpty() ? ListMarks.WITH_SPACE : ListMarks.WITH_TAB;
         boolean list = tabbed.stream().allMatch(it -> MARK_AND_TAB.matcher(it).lookingAt());
-        boolean fullRows = lines.stream().map(it -> it.split("\t", -1).length).distinct().count() == 1;
+        boolean fullRows =
+                lines.stream().map(it -> it.split("\t", -1).length).distinct().count() == 1;
         String inCell = "[^\n" + separator + "]";
         Matcher cell = Pattern.compile((list ? "(?:(?<![^\n])(?:" + marks + "))?+" : "") + "(" + inCell + "*+)")
                 .matcher(text)

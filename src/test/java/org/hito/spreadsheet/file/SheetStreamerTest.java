@@ -44,7 +44,8 @@ class SheetStreamerTest {
     void theFirstAccentMayComeLate(Charset charset) {
         String table = "nit;otra;camara\n" + ("1;" + "de la costa ".repeat(100) + ";Cali\n").repeat(2_000);
 
-        assertThat(read((table + "2;;CAFÉ\u00a0\n3;;MEDELLÍN").getBytes(charset))).endsWith("2=CAFÉ", "3=MEDELLÍN");
+        assertThat(read((table + "2;;CAFÉ\u00a0\n3;;MEDELLÍN").getBytes(charset)))
+                .endsWith("2=CAFÉ", "3=MEDELLÍN");
     }
 
     @Test

@@ -133,7 +133,8 @@ class PastedRowsTest {
         String text = "Fuente\tTendencia\r\nCenso\t\"•\tMás moda\n•\tMenos cuero\"\r\n";
         UploadedFile file = new UploadedFile("tendencias.tsv", text.getBytes(StandardCharsets.UTF_8));
 
-        for (Result result : List.of(paste(trends, "[]", text), pasted.importFile(trends, rows("[]"), file, Set.of()))) {
+        for (Result result :
+                List.of(paste(trends, "[]", text), pasted.importFile(trends, rows("[]"), file, Set.of()))) {
             assertThat(values(result, "trend")).containsExactly("• Más moda\n• Menos cuero");
         }
     }
