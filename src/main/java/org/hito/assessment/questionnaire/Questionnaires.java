@@ -1,5 +1,6 @@
 package org.hito.assessment.questionnaire;
 
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -183,7 +184,7 @@ public class Questionnaires implements SubjectLoader<QuestionnaireSummary> {
             if (content.length > limit) {
                 throw new TooLarge("problem.questionnaire-too-large", MAX_KILOBYTES);
             }
-            return TextEncoding.withoutBom(new String(content, TextEncoding.of(new ByteArrayResource(content))));
+            return TextEncoding.reader(new ByteArrayInputStream(content), TextEncoding.of(new ByteArrayResource(content))).readAllAsString();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -83,8 +83,4 @@ public final class TextEncoding {
         return StandardCharsets.UTF_8.newDecoder();
     }
 
-    /** Removes a leading byte order mark. */
-    public static String withoutBom(String text) {
-        return text.startsWith("\ufeff") ? text.substring(1) : text;
     }
-}
