@@ -41,17 +41,19 @@ class OpinionRecords implements RecordDeclaration {
 
     private final AuditedRows rows;
     private final Consultations consultations;
+    private final ItemVisibilitySql matters;
 
-    OpinionRecords(AuditedRows rows, Consultations consultations) {
+    OpinionRecords(AuditedRows rows, Consultations consultations, ItemVisibilitySql matters) {
         this.rows = rows;
         this.consultations = consultations;
+        this.matters = matters;
     }
 
     @Override
     public List<RecordType<?>> recordTypes() {
         return List.of(RecordType.of("opinion-request", "council_opinion_request")
                 .searchable(Searchable.of("opinion", "council_opinion_request it", "it.title", "/opinions/{it.id}")
-                        .visibleIf(OpinionRecords::visible))
+                        .visibleIf(this::visible))
                 .parts("council_opinion")
                 .readableBy(READERS)
                 .events(
@@ -182,7 +184,8 @@ class OpinionRecords implements RecordDeclaration {
     }
 
     /** The rule of {@link Consultations#visible} as SQL. */
-    private static String visible(SearchScope scope) {
+    private String visible(SearchScope scope) {
+        String recused = matters.recused(scope);
         return """
                 %1$s OR (it.closed_at IS NULL OR (SELECT %3$s FROM council_item i WHERE i.initiative = it.initiative AND CASE
                     WHEN it.phase IS NOT NULL THEN i.type = 'MILESTONE' AND i.phase = it.phase
@@ -199,6 +202,6 @@ class OpinionRecords implements RecordDeclaration {
                                                        WHERE i.project = it.project AND i.body = ANY (:bodies)))
                   ELSE n.advisory_body = ANY (:bodies) END FROM initiative n WHERE n.id = it.initiative))
                 """.formatted(
-                scope.worksIn("it.initiative"), ItemVisibilitySql.recusedFromLatest("n.id"), ItemVisibilitySql.RECUSED);
+                        scope.worksIn("it.initiative"), ItemVisibilitySql.recusedFromLatest("n.id", recused), recused);
     }
 }

@@ -1,6 +1,7 @@
 package org.hito.council.item;
 
 import java.util.UUID;
+import org.hito.audit.record.SearchScope;
 import org.hito.council.round.RoundAccess;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
@@ -98,10 +99,26 @@ public class ItemVisibilitySql {
      * documents from them.
      */
     public static String recusedFromLatest(String initiative) {
+        return recusedFromLatest(initiative, RECUSED);
+    }
+
+    /** @param recused {@link #RECUSED}, or the result of {@link #recused} */
+    public static String recusedFromLatest(String initiative, String recused) {
         return """
                 (cardinality(:bodies) > 0 AND (SELECT %s FROM council_item i WHERE i.initiative = %s
                                                ORDER BY i.submitted_at DESC, i.id DESC LIMIT 1) IS TRUE)
-                """.formatted(RECUSED, initiative);
+                """.formatted(recused, initiative);
+    }
+
+    /** Like {@link #RECUSED}, for a statement that is planned anew each time. Planning the view would take 3 ms for each use. */
+    public String recused(SearchScope scope) {
+        UUID[] items = jdbc.sql("SELECT item FROM hito_past.conflict_today WHERE person = ?")
+                .param(people.current().id())
+                .query(UUID.class)
+                .list()
+                .toArray(UUID[]::new);
+        scope.bind(it -> it.param("conflicts", items));
+        return "(i.id = ANY (:conflicts))";
     }
 
     public StatementSpec bind(StatementSpec statement) {
