@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;
@@ -37,12 +38,12 @@ public record FormView(
     /**
      * An answer that is prefilled from another form.
      *
-     * @param source that form's title
+     * @param source that form's title, which costs a query and only a page shows
      * @param files the documents that it refers to
      */
-    public record PrefilledAnswer(JsonNode answer, String source, List<FormDocument> files) {
+    public record PrefilledAnswer(JsonNode answer, Supplier<String> source, List<FormDocument> files) {
 
-        public PrefilledAnswer(JsonNode answer, String source) {
+        public PrefilledAnswer(JsonNode answer, Supplier<String> source) {
             this(answer, source, List.of());
         }
     }
@@ -71,7 +72,9 @@ public record FormView(
     /** Returns the title of the form from which a field was prefilled; empty if there is none or the user changed the value. */
     public String source(ViewNode node) {
         PrefilledAnswer prefilled = known.get(node.field().path());
-        return prefilled != null && node.showsAnswer(prefilled.answer()) ? prefilled.source() : "";
+        return prefilled != null && node.showsAnswer(prefilled.answer())
+                ? prefilled.source().get()
+                : "";
     }
 
     /** Returns the documents from another form that can be chosen for a field, except those already attached. */

@@ -184,7 +184,9 @@ public class Questionnaires implements SubjectLoader<QuestionnaireSummary> {
             if (content.length > limit) {
                 throw new TooLarge("problem.questionnaire-too-large", MAX_KILOBYTES);
             }
-            return TextEncoding.reader(new ByteArrayInputStream(content), TextEncoding.of(new ByteArrayResource(content))).readAllAsString();
+            return TextEncoding.reader(
+                            new ByteArrayInputStream(content), TextEncoding.of(new ByteArrayResource(content)))
+                    .readAllAsString();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -17,6 +17,7 @@ import org.hito.audit.AuditEntry;
 import org.hito.audit.AuditLog;
 import org.hito.audit.AuditStream;
 import org.hito.organisation.OrganisationAuditEvents;
+import org.hito.platform.RequestCache;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.stereotype.Component;
@@ -271,6 +272,12 @@ public class ParticipantRegister {
 
     /** All organisations in an initiative's register, by name. */
     public List<RegisteredParticipant> of(UUID initiative) {
+        return RequestCache.read(new ParticipantsOf(initiative), () -> read(initiative));
+    }
+
+    private record ParticipantsOf(UUID initiative) {}
+
+    private List<RegisteredParticipant> read(UUID initiative) {
         var commitments = participantTable.commitments(initiative).keySet();
         return participantTable.parts(initiative).entrySet().stream()
                 .map(row -> {

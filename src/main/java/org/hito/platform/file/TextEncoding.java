@@ -82,5 +82,4 @@ public final class TextEncoding {
         }
         return StandardCharsets.UTF_8.newDecoder();
     }
-
-    }
+}

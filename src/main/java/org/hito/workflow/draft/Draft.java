@@ -8,6 +8,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hito.command.FormVersion;
@@ -315,6 +316,11 @@ public final class Draft {
 
     Map<String, Author> authors() {
         return authors;
+    }
+
+    boolean hasAuthor(Predicate<Author> wanted) {
+        return authors.values().stream().anyMatch(wanted)
+                || conflicts.stream().map(Conflict::author).anyMatch(wanted);
     }
 
     Author author(String path) {

@@ -35,6 +35,9 @@ public record DraftLoss(List<String> readable, List<String> unreadable) {
 
     public static DraftLoss of(Draft stored, Draft replacement, UUID person) {
         Predicate<Author> other = it -> isOther(it, person);
+        if (!stored.hasAuthor(other)) {
+            return new DraftLoss(List.of(), List.of());
+        }
         // A draft repeats the initial values, which nobody wrote.
         List<Answer> written = answers(stored, it -> true);
         answers(Draft.of(stored.schema(), stored.initial(), stored.initial()), it -> true)

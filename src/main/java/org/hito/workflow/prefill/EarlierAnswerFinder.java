@@ -173,7 +173,7 @@ public class EarlierAnswerFinder {
             if (answer.isMissingNode() || answer.isContainer() && answer.isEmpty()) {
                 return;
             }
-            known.told().put(field.path(), new FormView.PrefilledAnswer(answer, reader.title(from)));
+            known.told().put(field.path(), new FormView.PrefilledAnswer(answer, () -> reader.title(from)));
             if (inRows) {
                 known.rows().put(field.path(), answer);
             } else {
@@ -185,7 +185,7 @@ public class EarlierAnswerFinder {
         private void offer(FormField field, String from) {
             JsonNode files = reader.first(from);
             if (!files.isEmpty()) {
-                offered.put(field.path(), new FormView.PrefilledAnswer(files, reader.title(from)));
+                offered.put(field.path(), new FormView.PrefilledAnswer(files, () -> reader.title(from)));
             }
         }
     }

@@ -114,8 +114,9 @@ public class TaggedTaskForms {
     }
 
     private void requireSeen(LoadedTask task, PreparedForm form, ObjectNode replacement) {
-        drafts.stored(task, form)
-                .ifPresent(it -> guard.requireSeen(it, Draft.of(form.schema(), form.initial(), replacement)));
+        if (task.draft() != null) {
+            guard.requireSeen(form.draft(task.draft()), Draft.of(form.schema(), form.initial(), replacement));
+        }
     }
 
     private List<Object> state(LoadedTask task, PreparedForm form, @Nullable StoredDraft draft) {

@@ -110,7 +110,7 @@ public class TaskDrafts {
     }
 
     /** Initial data that come from a source count as a draft, because they can change while a page is open. */
-    Optional<Draft> stored(LoadedTask task, PreparedForm form) {
+    private Optional<Draft> stored(LoadedTask task, PreparedForm form) {
         return task.draft() == null && form.sources().isEmpty()
                 ? Optional.empty()
                 : Optional.of(form.draft(task.draft()));
