@@ -112,7 +112,7 @@ public class ItemVisibilitySql {
 
     /** Like {@link #RECUSED}, for a statement that is planned anew each time. Planning the view would take 3 ms for each use. */
     public String recused(SearchScope scope) {
-        UUID[] items = jdbc.sql("SELECT item FROM hito_past.conflict_today WHERE person = ?")
+        UUID[] items = jdbc.sql("SELECT item FROM hito_past.conflict_today WHERE person = (SELECT CAST(? AS uuid))")
                 .param(people.current().id())
                 .query(UUID.class)
                 .list()
