@@ -1,5 +1,6 @@
 package org.hito.notification;
 
+import org.hito.platform.web.PublicUrl;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.Collection;
@@ -40,13 +41,13 @@ class AccountMails implements AccountMail {
             People people,
             Clock clock,
             ObjectProvider<MailTransport> transport,
-            MailLinks links) {
+            PublicUrl publicUrl) {
         this.mails = mails;
         this.mailRenderer = mailRenderer;
         this.notificationPreferences = notificationPreferences;
         this.people = people;
         this.clock = clock;
-        this.somewhere = transport.getIfAvailable() != null && !links.isAddressMissing();
+        this.somewhere = transport.getIfAvailable() != null && !publicUrl.mailWaits();
     }
 
     @Override

@@ -1,5 +1,6 @@
 package org.hito.notification;
 
+import org.hito.platform.web.PublicUrl;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -29,7 +30,7 @@ class MailJob {
     private final MailDispatcher mailDispatcher;
     private final MailCleanup mailCleanup;
     private final NotificationSettings settings;
-    private final MailLinks links;
+    private final PublicUrl publicUrl;
     private final boolean hasTransport;
     private final Clock clock;
     private Instant nextTimedWork = Instant.EPOCH;
@@ -41,7 +42,7 @@ class MailJob {
             MailDispatcher mailDispatcher,
             MailCleanup mailCleanup,
             NotificationSettings settings,
-            MailLinks links,
+            PublicUrl publicUrl,
             ObjectProvider<MailTransport> transport,
             Clock clock) {
         this.outboxProcessor = outboxProcessor;
@@ -50,7 +51,7 @@ class MailJob {
         this.mailDispatcher = mailDispatcher;
         this.mailCleanup = mailCleanup;
         this.settings = settings;
-        this.links = links;
+        this.publicUrl = publicUrl;
         this.hasTransport = transport.getIfAvailable() != null;
         this.clock = clock;
     }
@@ -78,7 +79,7 @@ class MailJob {
 
     /** Turns the events in the outbox into mails, and sends the mails that are due. */
     void run() {
-        if (links.isAddressMissing()) {
+        if (publicUrl.mailWaits()) {
             return;
         }
         outboxProcessor.processAll();

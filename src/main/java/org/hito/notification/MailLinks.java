@@ -10,26 +10,22 @@ import org.springframework.stereotype.Component;
  * start with a placeholder that is replaced when it is sent.
  */
 @Component
-public class MailLinks {
+class MailLinks {
 
     /** Permanent, because waiting mails store it. */
     static final String PLACEHOLDER = "https://public-url.invalid";
 
     private static final Logger LOG = LoggerFactory.getLogger(MailLinks.class);
 
-    private final boolean addressMissing;
+    
     private final String base;
 
     MailLinks(PublicUrl publicUrl) {
-        this.addressMissing = publicUrl.mailWaits();
-        this.base = addressMissing ? PLACEHOLDER : publicUrl.of("");
-        if (addressMissing) {
+        
+        this.base = publicUrl.mailWaits() ? PLACEHOLDER : publicUrl.of("");
+        if (publicUrl.mailWaits()) {
             LOG.warn("Mail waits until {} is set to the address at which people reach Hito", PublicUrl.SETTING);
         }
-    }
-
-    public boolean isAddressMissing() {
-        return addressMissing;
     }
 
     String of(String path) {

@@ -120,7 +120,7 @@ class MailWithoutPublicUrlIT {
         MockEnvironment environment = configured("http://localhost:8080");
         MailLinks links = new MailLinks(new PublicUrl(environment));
 
-        assertThat(links.isAddressMissing()).isFalse();
+        assertThat(new PublicUrl(environment).mailWaits()).isFalse();
         assertThat(links.of("/")).isEqualTo("http://localhost:8080/");
     }
 

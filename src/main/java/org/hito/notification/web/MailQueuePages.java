@@ -1,12 +1,12 @@
 package org.hito.notification.web;
 
+import org.hito.platform.web.PublicUrl;
 import java.util.List;
 import java.util.Map;
 import org.hito.command.Commands;
 import org.hito.command.None;
 import org.hito.command.Target;
 import org.hito.notification.Mail;
-import org.hito.notification.MailLinks;
 import org.hito.notification.MailQueueMonitor;
 import org.hito.notification.SendTestMail;
 import org.hito.platform.i18n.MessageFormatter;
@@ -33,26 +33,26 @@ class MailQueuePages {
     private final SendTestMail testMail;
     private final MessageFormatter messageFormatter;
     private final Commands commands;
-    private final MailLinks links;
+    private final PublicUrl publicUrl;
 
     MailQueuePages(
             MailQueueMonitor queue,
             SendTestMail testMail,
             MessageFormatter messageFormatter,
             Commands commands,
-            MailLinks links) {
+            PublicUrl publicUrl) {
         this.queue = queue;
         this.testMail = testMail;
         this.messageFormatter = messageFormatter;
         this.commands = commands;
-        this.links = links;
+        this.publicUrl = publicUrl;
     }
 
     @GetMapping
     String show(@RequestParam @Nullable String state, @RequestParam @Nullable String after, Model model) {
         Mail.State requestedState = MailQueueApi.state(state);
         model.addAttribute("standing", queue.status());
-        model.addAttribute("addressMissing", links.isAddressMissing());
+        model.addAttribute("addressMissing", publicUrl.mailWaits());
         model.addAttribute("page", queue.page(requestedState, after, PageLimit.DEFAULT));
         model.addAttribute("state", requestedState);
         model.addAttribute("states", List.of(Mail.State.values()));
