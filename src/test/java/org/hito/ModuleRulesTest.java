@@ -52,7 +52,7 @@ class ModuleRulesTest {
         "statement.funder, audit, true",
         "statement.funder, audit.record, true",
         "statement.funder, assurance.proof, true",
-        "statement.funder, platform.web, true",
+        "statement.funder, platform.servlet, true",
         "statement.funder, assurance, false",
         "statement.funder, assurance.finding, false",
         "statement.funder, identity.provider.web, false",
@@ -64,7 +64,7 @@ class ModuleRulesTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"audit, true", "admin.backup, true", "platform.web, true", "identity.provider.web, false"})
+    @CsvSource({"audit, true", "admin.backup, true", "platform.servlet, true", "identity.provider.web, false"})
     void theRootPackageUsesOnlyTheInterfacesOfModules(String to, boolean allowed) {
         assertThat(DeclaredDependencies.allow("org.hito", "org.hito." + to)).isEqualTo(allowed);
     }

@@ -71,7 +71,7 @@ class OneRuleTest {
     void onlyErrorResponsesAskForTheCallersFormat() {
         noClasses()
                 .that()
-                .resideOutsideOfPackages("org.hito.platform.web", "org.hito.platform.problem.web")
+                .resideOutsideOfPackages("org.hito.platform.rejection")
                 .and()
                 .doNotHaveSimpleName("SignInEntryPoint")
                 .should()

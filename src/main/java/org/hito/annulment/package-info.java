@@ -7,8 +7,8 @@
 @NullMarked
 package org.hito.annulment;
 
+import org.hito.platform.Tables;
 import org.hito.platform.openapi.ApiSubject;
 import org.hito.platform.openapi.ApiTag;
-import org.hito.platform.sql.Tables;
 import org.jspecify.annotations.NullMarked;
 import org.springframework.modulith.ApplicationModule;

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 import org.hito.audit.AuditLogVerifier.Flaw;
 import org.hito.audit.AuditLogVerifier.Problem;
 import org.hito.audit.CheckpointFiles.Reading;
-import org.hito.platform.past.AsOfTime;
+import org.hito.platform.AsOfTime;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.jdbc.core.JdbcTemplate;

@@ -6,7 +6,7 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.hito.platform.Ids;
-import org.hito.platform.web.RequestPaths;
+import org.hito.platform.RequestPaths;
 
 /**
  * Removes free text from the parameters of a search or an export before they are logged. Otherwise a search for an erased

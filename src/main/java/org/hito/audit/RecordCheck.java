@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 import org.hito.audit.Comparison.Row;
 import org.hito.audit.Comparison.Rows;
 import org.hito.audit.Comparison.Share;
-import org.hito.platform.past.AsOfTime;
+import org.hito.platform.AsOfTime;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.jdbc.core.JdbcTemplate;

@@ -9,6 +9,6 @@
 @NullMarked
 package org.hito.audit;
 
-import org.hito.platform.sql.Tables;
+import org.hito.platform.Tables;
 import org.jspecify.annotations.NullMarked;
 import org.springframework.modulith.ApplicationModule;

@@ -2,8 +2,8 @@ package org.hito.command;
 
 import java.util.Map;
 import java.util.Optional;
+import org.hito.platform.AsOfTime;
 import org.hito.platform.Permission;
-import org.hito.platform.past.AsOfTime;
 import org.hito.platform.problem.ProblemException;
 import org.hito.platform.problem.StateConflict;
 import org.jspecify.annotations.Nullable;

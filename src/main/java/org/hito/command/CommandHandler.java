@@ -3,7 +3,7 @@ package org.hito.command;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.hito.platform.web.HandlerParameters;
+import org.hito.platform.servlet.HandlerParameters;
 import org.springframework.web.method.HandlerMethod;
 
 /** A generated request handler. Interceptors that look for annotations on a controller use the command's class instead. */

@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.BinaryOperator;
 import java.util.stream.Collectors;
-import org.hito.platform.past.AsOfTime;
+import org.hito.platform.AsOfTime;
 import org.hito.platform.problem.ProblemException;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ObjectProvider;

@@ -69,6 +69,6 @@
 @NullMarked
 package org.hito.demo;
 
-import org.hito.platform.sql.Tables;
+import org.hito.platform.Tables;
 import org.jspecify.annotations.NullMarked;
 import org.springframework.modulith.ApplicationModule;

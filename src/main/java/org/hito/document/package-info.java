@@ -6,6 +6,6 @@
 @NullMarked
 package org.hito.document;
 
-import org.hito.platform.sql.Tables;
+import org.hito.platform.Tables;
 import org.jspecify.annotations.NullMarked;
 import org.springframework.modulith.ApplicationModule;

@@ -10,7 +10,7 @@ import org.hito.audit.record.Aspect;
 import org.hito.audit.record.RecordTypes;
 import org.hito.platform.Ids;
 import org.hito.platform.i18n.DateFormatter;
-import org.hito.platform.past.AsOfPaths;
+import org.hito.platform.layout.AsOfPaths;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;

@@ -21,6 +21,6 @@
 @NullMarked
 package org.hito.initiative;
 
-import org.hito.platform.sql.Tables;
+import org.hito.platform.Tables;
 import org.jspecify.annotations.NullMarked;
 import org.springframework.modulith.ApplicationModule;

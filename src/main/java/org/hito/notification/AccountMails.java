@@ -1,6 +1,5 @@
 package org.hito.notification;
 
-import org.hito.platform.web.PublicUrl;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.Collection;
@@ -13,6 +12,7 @@ import org.hito.identity.AccountMail;
 import org.hito.identity.Addressee;
 import org.hito.identity.People;
 import org.hito.identity.account.PeopleRegister;
+import org.hito.platform.community.PublicUrl;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.context.event.EventListener;

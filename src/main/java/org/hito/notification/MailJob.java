@@ -1,10 +1,10 @@
 package org.hito.notification;
 
-import org.hito.platform.web.PublicUrl;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import org.hito.notification.smtp.MailErrorText;
+import org.hito.platform.community.PublicUrl;
 import org.hito.platform.scheduling.Scheduling;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

@@ -1,6 +1,6 @@
 package org.hito.notification;
 
-import org.hito.platform.web.PublicUrl;
+import org.hito.platform.community.PublicUrl;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.stereotype.Component;

@@ -7,7 +7,7 @@ import org.hito.council.body.Bodies;
 import org.hito.council.session.AgendaStatus;
 import org.hito.council.session.Session;
 import org.hito.council.session.SessionStatus;
-import org.hito.platform.web.PublicUrl;
+import org.hito.platform.community.PublicUrl;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;

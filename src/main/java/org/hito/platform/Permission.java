@@ -3,7 +3,6 @@ package org.hito.platform;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import org.hito.platform.past.AsOfTime;
 import org.hito.platform.problem.ProblemException;
 import org.jspecify.annotations.Nullable;
 

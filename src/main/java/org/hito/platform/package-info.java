@@ -8,6 +8,5 @@
 @NullMarked
 package org.hito.platform;
 
-import org.hito.platform.sql.Tables;
 import org.jspecify.annotations.NullMarked;
 import org.springframework.modulith.ApplicationModule;

@@ -4,6 +4,6 @@
 @NullMarked
 package org.hito.spreadsheet;
 
-import org.hito.platform.sql.Tables;
+import org.hito.platform.Tables;
 import org.jspecify.annotations.NullMarked;
 import org.springframework.modulith.ApplicationModule;

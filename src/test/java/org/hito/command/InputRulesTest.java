@@ -16,7 +16,7 @@ import org.hito.finance.MoneyFixture;
 import org.hito.form.FormInvalid;
 import org.hito.form.FormSchema;
 import org.hito.operation.continuity.Backing;
-import org.hito.platform.web.HandlerParameters;
+import org.hito.platform.servlet.HandlerParameters;
 import org.hito.testing.Api;
 import org.hito.testing.As;
 import org.hito.testing.HitoTest;

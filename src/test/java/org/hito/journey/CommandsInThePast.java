@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.hito.command.Commands;
 import org.hito.journey.Crawler.Response;
-import org.hito.platform.past.AsOfPaths;
+import org.hito.platform.layout.AsOfPaths;
 import org.hito.testing.Depth;
 import org.hito.workflow.task.command.FormCommand;
 import org.springframework.http.server.PathContainer;

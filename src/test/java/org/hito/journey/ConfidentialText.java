@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hito.journey.Crawler.Response;
-import org.hito.platform.past.AsOfPaths;
+import org.hito.platform.layout.AsOfPaths;
 import org.springframework.jdbc.core.JdbcTemplate;
 
 /**

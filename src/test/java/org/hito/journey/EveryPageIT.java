@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 import org.hito.audit.record.RecordTypes;
 import org.hito.command.Commands;
 import org.hito.journey.Crawler.Response;
-import org.hito.platform.past.AsOfPaths;
+import org.hito.platform.layout.AsOfPaths;
 import org.hito.testing.As;
 import org.hito.testing.AtDepth;
 import org.hito.testing.DemoTest;

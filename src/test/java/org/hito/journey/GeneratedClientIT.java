@@ -6,7 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 import org.hito.platform.SystemTime;
-import org.hito.platform.network.AddressGuard;
+import org.hito.platform.outbound.AddressGuard;
 import org.hito.testing.As;
 import org.hito.testing.AtDepth;
 import org.hito.testing.DemoTest;

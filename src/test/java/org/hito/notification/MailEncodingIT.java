@@ -22,7 +22,7 @@ import org.hito.notification.smtp.SendFailed;
 import org.hito.notification.smtp.Senders;
 import org.hito.notification.smtp.SmtpSender;
 import org.hito.platform.community.CommunityProfile;
-import org.hito.platform.web.PublicUrl;
+import org.hito.platform.community.PublicUrl;
 import org.hito.testing.AtDepth;
 import org.hito.testing.ChildJvm;
 import org.hito.testing.Depth;

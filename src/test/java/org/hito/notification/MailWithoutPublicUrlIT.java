@@ -19,7 +19,7 @@ import org.hito.integration.event.Event;
 import org.hito.notification.smtp.ScriptedSmtp;
 import org.hito.notification.smtp.SmtpSender;
 import org.hito.platform.community.CommunityProfile;
-import org.hito.platform.web.PublicUrl;
+import org.hito.platform.community.PublicUrl;
 import org.hito.testing.Answer;
 import org.hito.testing.As;
 import org.hito.testing.AtDepth;

@@ -1,6 +1,6 @@
 package org.hito.testing;
 
-import org.hito.platform.network.AddressGuard;
+import org.hito.platform.outbound.AddressGuard;
 import org.springframework.test.util.ReflectionTestUtils;
 
 /**

@@ -9,7 +9,7 @@ import org.hito.assessment.questionnaire.Questionnaires;
 import org.hito.assessment.questionnaire.SourceTables;
 import org.hito.command.NotACommand;
 import org.hito.command.Redirect;
-import org.hito.platform.past.AsOfTime;
+import org.hito.platform.AsOfTime;
 import org.hito.platform.problem.StateConflict;
 import org.hito.platform.problem.TooLarge;
 import org.springframework.context.MessageSource;

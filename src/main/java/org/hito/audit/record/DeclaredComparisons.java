@@ -14,7 +14,7 @@ import org.hito.audit.Difference;
 import org.hito.audit.record.Aspect.Check;
 import org.hito.audit.record.Aspect.Comparisons;
 import org.hito.audit.record.Aspect.Recheck;
-import org.hito.platform.past.AsOfTime;
+import org.hito.platform.AsOfTime;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;

@@ -19,9 +19,9 @@ import org.hito.audit.Difference;
 import org.hito.audit.PartialRecordCheck;
 import org.hito.audit.PartialRecordCheck.Passed;
 import org.hito.audit.RecordCheck;
+import org.hito.platform.AsOfTime;
 import org.hito.platform.Ids;
 import org.hito.platform.list.VisibleRows;
-import org.hito.platform.past.AsOfTime;
 import org.springframework.stereotype.Component;
 
 /** Finds the differences from the audit log that affect a page with lists or totals. */

@@ -11,7 +11,7 @@ import org.hito.audit.Comparison;
 import org.hito.audit.Comparison.Match;
 import org.hito.audit.Comparison.Row;
 import org.hito.audit.LogAuditEvents;
-import org.hito.platform.past.AsOfTime;
+import org.hito.platform.AsOfTime;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.context.SmartLifecycle;

@@ -8,11 +8,11 @@ import org.hito.initiative.Exclusion;
  * Defines the live table (a flat table for Excel and Power BI) of council decisions. It has the counts of closed votes, and
  * no ballots or documents.
  */
-public final class DecisionLiveTable {
+final class DecisionLiveTable {
 
     private DecisionLiveTable() {}
 
-    public static LiveTable of(ItemVisibilitySql visibility) {
+    static LiveTable of(ItemVisibilitySql visibility) {
         return LiveTable.of(
                         "decisions",
                         "(" + DecisionRows.DECISIONS + ") it JOIN council_item i ON i.id = it.item",

@@ -14,7 +14,7 @@ import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
 import org.hito.council.CouncilAuditEvents;
 import org.hito.council.round.CouncilAuditWriter;
-import org.hito.platform.past.AsOfTime;
+import org.hito.platform.AsOfTime;
 import org.springframework.stereotype.Component;
 
 /**

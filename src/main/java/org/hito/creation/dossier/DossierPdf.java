@@ -17,8 +17,8 @@ import org.hito.creation.map.MapState;
 import org.hito.initiative.Initiative;
 import org.hito.platform.community.Colour;
 import org.hito.platform.i18n.DateFormatter;
-import org.hito.platform.print.pdf.PdfPrinter;
-import org.hito.platform.print.pdf.PdfSheet;
+import org.hito.platform.print.PdfPrinter;
+import org.hito.platform.print.PdfSheet;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 

@@ -7,7 +7,7 @@ import org.hito.creation.check.PhaseCheck;
 import org.hito.creation.check.PhaseChecks;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.Phase;
-import org.hito.platform.past.AsOfTime;
+import org.hito.platform.AsOfTime;
 import org.hito.workflow.task.step.StepRuns;
 import org.springframework.stereotype.Component;
 

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.function.Supplier;
 import org.hito.council.round.lifecycle.RoundAdjourned;
 import org.hito.dashboard.next.OpenItemFinder.OpenItem;
-import org.hito.platform.past.AsOfTime;
+import org.hito.platform.AsOfTime;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;

@@ -15,9 +15,9 @@ import org.hito.dashboard.goal.GoalProgress;
 import org.hito.identity.community.Logos;
 import org.hito.platform.community.CommunityCalendar;
 import org.hito.platform.community.CommunityProfile;
+import org.hito.platform.print.PdfPrinter;
+import org.hito.platform.print.PdfSheet;
 import org.hito.platform.print.Rendering;
-import org.hito.platform.print.pdf.PdfPrinter;
-import org.hito.platform.print.pdf.PdfSheet;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 

@@ -19,9 +19,9 @@ import org.hito.initiative.Initiative;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.InitiativeAccess.Sight;
 import org.hito.initiative.Initiatives;
+import org.hito.platform.AsOfTime;
 import org.hito.platform.Ids;
 import org.hito.platform.community.CommunityCalendar;
-import org.hito.platform.past.AsOfTime;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 

@@ -17,7 +17,7 @@ import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
 import org.hito.audit.record.RecordedBaselines;
 import org.hito.identity.IdentityAuditEvents;
-import org.hito.platform.past.AsOfTime;
+import org.hito.platform.AsOfTime;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 

@@ -18,7 +18,7 @@ import org.hito.audit.record.PagePath;
 import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
 import org.hito.identity.IdentityAuditEvents;
-import org.hito.platform.past.AsOfTime;
+import org.hito.platform.AsOfTime;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 

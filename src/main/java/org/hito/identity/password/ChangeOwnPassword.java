@@ -14,7 +14,7 @@ import org.hito.identity.account.PasswordChange;
 import org.hito.identity.person.AccountVersions;
 import org.hito.platform.CurrentUser;
 import org.hito.platform.Permission;
-import org.hito.platform.Verbatim;
+import org.hito.platform.text.Verbatim;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
 

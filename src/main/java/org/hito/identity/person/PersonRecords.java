@@ -28,7 +28,7 @@ import org.hito.audit.record.Searchable;
 import org.hito.identity.IdentityAuditEvents;
 import org.hito.identity.People;
 import org.hito.identity.Role;
-import org.hito.platform.past.AsOfTime;
+import org.hito.platform.AsOfTime;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;

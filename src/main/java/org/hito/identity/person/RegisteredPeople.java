@@ -14,10 +14,10 @@ import org.hito.identity.Addressee;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
 import org.hito.identity.Role;
+import org.hito.platform.AsOfTime;
 import org.hito.platform.CurrentUser;
 import org.hito.platform.RequestCache;
 import org.hito.platform.past.AsOfReader;
-import org.hito.platform.past.AsOfTime;
 import org.hito.platform.problem.NotAllowed;
 import org.springframework.stereotype.Component;
 

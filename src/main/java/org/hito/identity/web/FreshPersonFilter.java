@@ -9,7 +9,7 @@ import java.io.IOException;
 import java.util.Optional;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
-import org.hito.platform.web.UserLogContext;
+import org.hito.platform.servlet.UserLogContext;
 import org.springframework.security.core.context.SecurityContext;
 import org.springframework.security.core.context.SecurityContextHolder;
 import org.springframework.web.filter.OncePerRequestFilter;

@@ -3,7 +3,7 @@ package org.hito.identity.web;
 import jakarta.servlet.http.HttpServletRequest;
 import java.net.URI;
 import java.net.URISyntaxException;
-import org.hito.platform.web.RequestPaths;
+import org.hito.platform.RequestPaths;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpHeaders;
 import org.springframework.web.servlet.support.ServletUriComponentsBuilder;

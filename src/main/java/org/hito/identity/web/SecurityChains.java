@@ -5,7 +5,7 @@ import org.hito.identity.password.SignInLinks;
 import org.hito.identity.token.Tokens;
 import org.hito.platform.problem.NotFound;
 import org.hito.platform.problem.NotSignedIn;
-import org.hito.platform.problem.web.ProblemRenderer;
+import org.hito.platform.rejection.ProblemRenderer;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.core.annotation.Order;

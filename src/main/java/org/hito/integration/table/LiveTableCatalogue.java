@@ -7,7 +7,7 @@ import org.hito.audit.record.LiveColumn;
 import org.hito.audit.record.LiveTable;
 import org.hito.audit.record.LiveTables;
 import org.hito.integration.table.TableDescription.Column;
-import org.hito.platform.web.PublicUrl;
+import org.hito.platform.community.PublicUrl;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;

@@ -13,8 +13,8 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import javax.net.ssl.SSLException;
-import org.hito.platform.network.GuardedHttp;
-import org.hito.platform.network.PrivateAddressException;
+import org.hito.platform.outbound.GuardedHttp;
+import org.hito.platform.outbound.PrivateAddressException;
 import org.springframework.stereotype.Component;
 
 /** Signs and posts one message, as Standard Webhooks specifies. Call it outside a transaction. */

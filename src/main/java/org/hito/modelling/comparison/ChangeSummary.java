@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 import org.hito.modelling.comparison.FileChanges.Change;
 import org.hito.modelling.comparison.FileChanges.Detail;
 import org.hito.modelling.comparison.FileChanges.Status;
-import org.hito.workflow.region.TranslationFile;
+import org.hito.workflow.validation.TranslationFile;
 
 /**
  * Groups the differences between two model releases (versions of the processes and forms) into the edits that a person

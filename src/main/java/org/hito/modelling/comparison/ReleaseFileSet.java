@@ -12,9 +12,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.hito.modelling.comparison.FileChanges.Change;
 import org.hito.modelling.comparison.FileChanges.Status;
-import org.hito.workflow.region.RegionTranslations;
-import org.hito.workflow.region.TranslationFile;
 import org.hito.workflow.validation.ModelFiles;
+import org.hito.workflow.validation.RegionTranslations;
+import org.hito.workflow.validation.TranslationFile;
 import tools.jackson.core.JacksonException;
 
 /**

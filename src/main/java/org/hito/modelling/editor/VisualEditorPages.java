@@ -14,7 +14,7 @@ import org.hito.command.NotACommand;
 import org.hito.form.FormOption;
 import org.hito.modelling.release.ModelRelease;
 import org.hito.modelling.release.ModelReleases;
-import org.hito.platform.Verbatim;
+import org.hito.platform.text.Verbatim;
 import org.hito.workflow.engine.ShippedModels;
 import org.hito.workflow.validation.ProtectedElements;
 import org.springframework.stereotype.Controller;

@@ -1,5 +1,6 @@
 package org.hito.modelling.release;
 
+import org.hito.workflow.validation.RegionTranslations;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
@@ -8,8 +9,8 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import org.hito.workflow.region.RegionFolder;
-import org.hito.workflow.region.TranslationFile;
 import org.hito.workflow.validation.ModelFault;
+import org.hito.workflow.validation.TranslationFile;
 
 /**
  * A three-way merge of a draft model release with a release that was activated after the draft was started. Process
@@ -31,7 +32,7 @@ record ReleaseMerge(Map<String, byte[]> base, Map<String, byte[]> draft, Map<Str
     /** The active files with the draft's changes. The draft wins a conflict, as its problem has announced. */
     Map<String, byte[]> merged() {
         Map<String, byte[]> merged = apply(base, draft, active);
-        RegionFolder.ENGLISH.stream()
+        RegionTranslations.ENGLISH.stream()
                 .filter(this::changedInBoth)
                 .forEach(name -> mergedTexts(name).ifPresent(it -> merged.put(name, it)));
         return merged;
@@ -39,7 +40,7 @@ record ReleaseMerge(Map<String, byte[]> base, Map<String, byte[]> draft, Map<Str
 
     private boolean conflicts(String name) {
         return changedInBoth(name)
-                && !(RegionFolder.ENGLISH.contains(name) && mergedTexts(name).isPresent());
+                && !(RegionTranslations.ENGLISH.contains(name) && mergedTexts(name).isPresent());
     }
 
     private boolean changedInBoth(String name) {

@@ -12,7 +12,7 @@ import org.hito.identity.People;
 import org.hito.identity.Role;
 import org.hito.platform.problem.BadInput;
 import org.hito.platform.problem.TooLarge;
-import org.hito.workflow.region.RegionTranslations;
+import org.hito.workflow.validation.RegionTranslations;
 import org.springframework.stereotype.Component;
 import org.springframework.web.multipart.MultipartFile;
 

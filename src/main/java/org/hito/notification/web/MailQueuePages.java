@@ -1,6 +1,5 @@
 package org.hito.notification.web;
 
-import org.hito.platform.web.PublicUrl;
 import java.util.List;
 import java.util.Map;
 import org.hito.command.Commands;
@@ -9,6 +8,7 @@ import org.hito.command.Target;
 import org.hito.notification.Mail;
 import org.hito.notification.MailQueueMonitor;
 import org.hito.notification.SendTestMail;
+import org.hito.platform.community.PublicUrl;
 import org.hito.platform.i18n.MessageFormatter;
 import org.hito.platform.problem.BadInput;
 import org.hito.platform.sql.PageLimit;

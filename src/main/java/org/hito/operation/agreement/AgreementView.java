@@ -4,7 +4,7 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.UUID;
-import org.hito.platform.past.AsOfTime;
+import org.hito.platform.AsOfTime;
 import org.jspecify.annotations.Nullable;
 
 /**

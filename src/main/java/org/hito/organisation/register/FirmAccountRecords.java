@@ -9,7 +9,7 @@ import org.hito.audit.record.MergedOrganisationIds;
 import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
 import org.hito.identity.IdentityAuditEvents;
-import org.hito.platform.past.AsOfTime;
+import org.hito.platform.AsOfTime;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 

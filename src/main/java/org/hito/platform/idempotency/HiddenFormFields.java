@@ -6,7 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
 import org.hito.platform.PersonPrincipal;
-import org.hito.platform.problem.web.UnsentForm;
+import org.hito.platform.rejection.UnsentForm;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.security.core.Authentication;

@@ -1,8 +1,7 @@
 package org.hito.platform.layout;
 
 import java.util.List;
-import org.hito.platform.past.AsOfPaths;
-import org.hito.platform.past.AsOfTime;
+import org.hito.platform.AsOfTime;
 import org.jspecify.annotations.Nullable;
 import org.springframework.web.util.HtmlUtils;
 import org.springframework.web.util.UriComponentsBuilder;

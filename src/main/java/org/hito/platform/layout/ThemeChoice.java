@@ -13,7 +13,7 @@ import org.springframework.web.util.WebUtils;
  * Stores the light or dark theme in a cookie when a page is requested with {@code ?theme=}. Without the cookie, the system
  * preference applies.
  */
-public class ThemeChoice implements HandlerInterceptor {
+class ThemeChoice implements HandlerInterceptor {
     private static final String NAME = "theme";
     private static final Set<String> THEMES = Set.of("light", "dark");
 

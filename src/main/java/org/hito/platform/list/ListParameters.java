@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import org.hito.platform.past.AsOfPaths;
-import org.hito.platform.web.RequestPaths;
+import org.hito.platform.RequestPaths;
+import org.hito.platform.layout.AsOfPaths;
 import org.springframework.web.util.UriComponentsBuilder;
 
 /**

@@ -31,7 +31,7 @@ public class HeavyReads {
     }
 
     /** Waits for a place, unless the thread has one. The same thread closes it. */
-    Permit enter() {
+    public Permit enter() {
         // Waiting with a connection would starve the reads that are admitted.
         if (isAdmitted() || TransactionSynchronizationManager.isActualTransactionActive()) {
             return () -> {};

@@ -18,7 +18,7 @@ import java.net.URI;
 import java.util.List;
 import java.util.stream.Stream;
 import org.hito.platform.download.ExpensiveExport;
-import org.hito.platform.past.AsOfPaths;
+import org.hito.platform.layout.AsOfPaths;
 import org.hito.platform.problem.ApiWarning;
 import org.hito.platform.problem.ConfirmationRequired;
 import org.springdoc.core.customizers.GlobalOpenApiCustomizer;

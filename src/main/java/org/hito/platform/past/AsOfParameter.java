@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import org.hito.platform.community.CommunityCalendar;
+import org.hito.platform.layout.AsOfPaths;
 import org.hito.platform.problem.BadInput;
 import org.springframework.stereotype.Component;
 

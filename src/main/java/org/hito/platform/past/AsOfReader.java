@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import org.hito.platform.AsOfTime;
 import org.hito.platform.i18n.DateFormatter;
 import org.hito.platform.lock.HeavyReads;
 import org.hito.platform.problem.NotFound;

@@ -13,7 +13,6 @@ import org.apache.fontbox.ttf.GlyphData;
 import org.apache.fontbox.ttf.TTFParser;
 import org.apache.fontbox.ttf.TrueTypeFont;
 import org.apache.pdfbox.io.RandomAccessReadBuffer;
-import org.hito.platform.print.pdf.PdfCharacters;
 import org.springframework.core.io.ClassPathResource;
 
 /** A font of the PDFs, read on first use. Its glyphs are drawn as shapes, so the system's fonts are never loaded. */
@@ -25,7 +24,7 @@ enum BundledFont {
     EMOJI("NotoEmoji-Regular"),
     DROID("DroidSansFallback");
 
-    /** In the order in which {@link org.hito.platform.print.pdf.PdfPrinter} tries them. */
+    /** In the order in which {@link org.hito.platform.print.PdfPrinter} tries them. */
     private static final List<BundledFont> FALLBACKS = List.of(NOTO_SANS, SYMBOLS, EMOJI, DROID);
 
     private static final Map<BundledFont, TrueTypeFont> PARSED = new EnumMap<>(BundledFont.class);

@@ -7,7 +7,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.hito.platform.print.pdf.PdfCharacters;
 
 /**
  * The size and weight of a text in a {@link Drawing}. It measures and wraps text with the bundled fonts.

@@ -6,8 +6,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.Map;
 import java.util.UUID;
-import org.hito.platform.print.pdf.PdfPrinter;
-import org.hito.platform.print.pdf.PdfSheet;
 import org.springframework.core.io.ClassPathResource;
 import org.springframework.stereotype.Component;
 

@@ -5,9 +5,9 @@ import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.hito.platform.AsOfTime;
 import org.hito.platform.lock.Permits;
 import org.hito.platform.lock.Permits.Permit;
-import org.hito.platform.past.AsOfTime;
 import org.hito.platform.problem.Busy;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 

@@ -1,12 +1,12 @@
 package org.hito.project.register;
 
 import org.hito.audit.record.LiveTable;
-import org.hito.project.money.ProjectFunding;
+import org.hito.finance.ledger.Spendings;
 
 /** Defines the flat table of projects that Excel and Power BI read from {@code /api/tables}. */
 final class ProjectLiveTables {
 
-    private static final String BUDGET_CURRENCY = "'" + ProjectFunding.CURRENCY + "'";
+    private static final String BUDGET_CURRENCY = "'" + Spendings.CURRENCY + "'";
 
     private ProjectLiveTables() {}
 

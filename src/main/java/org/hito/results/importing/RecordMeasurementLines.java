@@ -16,7 +16,7 @@ import org.hito.command.InputCommand;
 import org.hito.form.FieldError;
 import org.hito.initiative.TeamAccess;
 import org.hito.platform.Permission;
-import org.hito.platform.Verbatim;
+import org.hito.platform.text.Verbatim;
 import org.hito.spreadsheet.mapping.ImportWarning;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;

@@ -17,7 +17,7 @@ import org.hito.command.InputCheck;
 import org.hito.command.InputCommand;
 import org.hito.initiative.TeamAccess;
 import org.hito.platform.Permission;
-import org.hito.platform.Verbatim;
+import org.hito.platform.text.Verbatim;
 import org.hito.spreadsheet.file.SheetReader;
 import org.hito.spreadsheet.mapping.ImportWarning;
 import org.hito.spreadsheet.table.Sheet;

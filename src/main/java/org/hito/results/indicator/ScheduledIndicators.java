@@ -7,7 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import org.hito.platform.EnumParser;
+import org.hito.platform.text.EnumParser;
 import tools.jackson.databind.JsonNode;
 
 /**

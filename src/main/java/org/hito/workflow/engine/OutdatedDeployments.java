@@ -1,5 +1,6 @@
 package org.hito.workflow.engine;
 
+import org.hito.workflow.validation.RegionTranslations;
 import java.nio.charset.StandardCharsets;
 import java.util.Collection;
 import java.util.List;
@@ -41,7 +42,7 @@ public class OutdatedDeployments {
     /** An added model or form does not count: running work could reach it only through a changed model. */
     private static boolean differ(Map<String, String> old, Map<String, String> latest) {
         return !latest.entrySet().containsAll(old.entrySet())
-                || RegionFolder.ENGLISH.stream().anyMatch(it -> latest.containsKey(it) && !old.containsKey(it));
+                || RegionTranslations.ENGLISH.stream().anyMatch(it -> latest.containsKey(it) && !old.containsKey(it));
     }
 
     private Map<String, String> hashes(String deployment) {

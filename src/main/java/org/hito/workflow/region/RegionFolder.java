@@ -1,5 +1,6 @@
 package org.hito.workflow.region;
 
+import org.hito.workflow.validation.RegionTranslations;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -14,9 +15,6 @@ import org.hito.workflow.validation.ModelFiles;
 
 /** A region's own model files, named like Hito's: {@code bpmn/<module>/<id>.bpmn}, {@code forms/<module>/<id>.form}. */
 public record RegionFolder(SortedMap<String, byte[]> files, List<ModelFault> faults) {
-
-    /** The English translations of models and forms. They use the same keys as Hito's files of the same names. */
-    public static final List<String> ENGLISH = List.of("i18n/models_en.properties", "i18n/forms_en.properties");
 
     private static final String MODEL =
             "bpmn/[a-z]{1,40}/[\\w-]{1,200}\\.(bpmn|dmn)|forms/[a-z]{1,40}/[\\w-]{1,200}\\.form";
@@ -34,7 +32,7 @@ public record RegionFolder(SortedMap<String, byte[]> files, List<ModelFault> fau
                     byte[] content = Files.readAllBytes(file);
                     files.put(ModelFiles.spelledLikeId(name, content), content);
                 } else if (!isIgnored(name)) {
-                    faults.add(ModelFault.error(name, "", "file-name", String.join(", ", ENGLISH)));
+                    faults.add(ModelFault.error(name, "", "file-name", String.join(", ", RegionTranslations.ENGLISH)));
                 }
             }
         } catch (IOException e) {
@@ -45,7 +43,7 @@ public record RegionFolder(SortedMap<String, byte[]> files, List<ModelFault> fau
 
     /** Whether Hito reads a file of this name. */
     public static boolean isReadable(String name) {
-        return name.matches(MODEL) || ENGLISH.contains(name);
+        return name.matches(MODEL) || RegionTranslations.ENGLISH.contains(name);
     }
 
     /** Notes, pictures, hidden files, and what Windows and macOS add to folders and archives. */

@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.hito.workflow.validation.ModelFault;
+import org.hito.workflow.validation.RegionTranslations;
 import org.hito.workflow.validation.ReleaseCheck;
 import org.hito.workflow.validation.ReleasedModels;
 

@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import org.hito.initiative.Team;
-import org.hito.platform.past.AsOfTime;
+import org.hito.platform.AsOfTime;
 import org.hito.platform.sql.Rows;
 import org.hito.workflow.draft.Draft;
 import org.hito.workflow.draft.StoredDraft;

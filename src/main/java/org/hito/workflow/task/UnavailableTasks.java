@@ -3,7 +3,7 @@ package org.hito.workflow.task;
 import java.util.List;
 import java.util.function.Supplier;
 import org.hito.platform.AfterRequest;
-import org.hito.platform.past.AsOfTime;
+import org.hito.platform.AsOfTime;
 import org.hito.platform.problem.ProblemException;
 import org.hito.platform.scheduling.JobItem;
 import org.hito.platform.scheduling.JobItems;

@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
 import org.camunda.bpm.model.bpmn.BpmnModelInstance;
-import org.hito.workflow.region.RegionTranslations;
 
 /** Runs all validations on a release: the set of models, forms and decision tables that a chamber has customised. */
 public final class ReleaseCheck {

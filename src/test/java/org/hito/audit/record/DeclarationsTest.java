@@ -12,7 +12,7 @@ import org.hito.audit.Comparison;
 import org.hito.audit.record.Aspect.Evidence;
 import org.hito.audit.record.Aspect.OrganisationColumn;
 import org.hito.audit.record.Aspect.Table;
-import org.hito.platform.past.AsOfPaths;
+import org.hito.platform.layout.AsOfPaths;
 import org.hito.testing.HitoTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

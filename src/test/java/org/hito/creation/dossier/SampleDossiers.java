@@ -20,7 +20,7 @@ import org.hito.form.FormSchema;
 import org.hito.form.FormValues;
 import org.hito.initiative.Phase;
 import org.hito.platform.i18n.DateFormatter;
-import org.hito.platform.print.pdf.TemplatePrinter;
+import org.hito.platform.print.TemplatePrinter;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.context.support.ResourceBundleMessageSource;

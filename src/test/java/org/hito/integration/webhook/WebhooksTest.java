@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 import org.hito.creation.phase.CreationFixture;
 import org.hito.initiative.Initiatives;
 import org.hito.platform.MovableClock;
-import org.hito.platform.network.AddressGuard;
+import org.hito.platform.outbound.AddressGuard;
 import org.hito.testing.As;
 import org.hito.testing.HitoTest;
 import org.hito.testing.PrivateAddresses;

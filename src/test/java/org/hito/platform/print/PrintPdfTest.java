@@ -12,7 +12,6 @@ import java.util.stream.IntStream;
 import org.apache.pdfbox.Loader;
 import org.apache.pdfbox.pdmodel.PDDocument;
 import org.apache.pdfbox.text.PDFTextStripper;
-import org.hito.platform.print.pdf.TemplatePrinter;
 import org.hito.testing.PdfUa;
 import org.junit.jupiter.api.Test;
 

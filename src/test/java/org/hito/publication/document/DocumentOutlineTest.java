@@ -31,7 +31,7 @@ import org.hito.platform.print.Block;
 import org.hito.platform.print.Drawing;
 import org.hito.platform.print.PrintDocument;
 import org.hito.platform.print.PrintPdf;
-import org.hito.platform.print.pdf.TemplatePrinter;
+import org.hito.platform.print.TemplatePrinter;
 import org.hito.publication.page.PublicIndicator;
 import org.hito.publication.page.PublicMetrics;
 import org.hito.publication.page.PublicPage;

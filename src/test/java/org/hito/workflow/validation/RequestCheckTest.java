@@ -16,8 +16,6 @@ import org.camunda.bpm.model.bpmn.instance.UserTask;
 import org.hito.testing.RequestModelBuilder;
 import org.hito.workflow.engine.ShippedModels;
 import org.hito.workflow.region.RegionModels;
-import org.hito.workflow.region.RegionTranslations;
-import org.hito.workflow.region.TranslationFile;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.hito.audit.record.KnownDifferences;
 import org.hito.platform.CurrentUser;
-import org.hito.platform.web.RequestPaths;
+import org.hito.platform.RequestPaths;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.MethodParameter;
 import org.springframework.http.HttpMethod;

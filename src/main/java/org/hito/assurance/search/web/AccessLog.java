@@ -20,7 +20,7 @@ import org.hito.identity.People;
 import org.hito.identity.Role;
 import org.hito.platform.ActingUser;
 import org.hito.platform.CurrentUser;
-import org.hito.platform.web.RequestPaths;
+import org.hito.platform.RequestPaths;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.ContentDisposition;
 import org.springframework.http.HttpHeaders;

@@ -10,7 +10,7 @@ import org.hito.council.item.FrozenText;
 import org.hito.council.item.ItemDocument;
 import org.hito.council.round.web.RoundView;
 import org.hito.initiative.Phase;
-import org.hito.platform.past.AsOfTime;
+import org.hito.platform.AsOfTime;
 import org.hito.workflow.task.answer.AnswerDifference;
 import org.jspecify.annotations.Nullable;
 

@@ -8,7 +8,7 @@ import org.hito.council.item.LapseConsequence;
 import org.hito.council.round.ConditionStatus;
 import org.hito.council.round.web.RoundView;
 import org.hito.initiative.Phase;
-import org.hito.platform.past.AsOfTime;
+import org.hito.platform.AsOfTime;
 import org.jspecify.annotations.Nullable;
 
 /**

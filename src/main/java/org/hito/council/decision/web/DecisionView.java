@@ -14,7 +14,7 @@ import org.hito.council.round.web.RoundView;
 import org.hito.council.rule.Outcome;
 import org.hito.council.rule.Vote;
 import org.hito.initiative.Phase;
-import org.hito.platform.past.AsOfTime;
+import org.hito.platform.AsOfTime;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -5,7 +5,7 @@ import java.time.OffsetDateTime;
 import java.util.List;
 import java.util.UUID;
 import org.hito.council.minutes.MinutesText.Part;
-import org.hito.platform.past.AsOfTime;
+import org.hito.platform.AsOfTime;
 import org.jspecify.annotations.Nullable;
 
 /**

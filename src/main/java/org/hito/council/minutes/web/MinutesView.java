@@ -9,7 +9,7 @@ import org.hito.council.minutes.MinutesText;
 import org.hito.council.minutes.SignsAs;
 import org.hito.council.round.web.RoundView;
 import org.hito.identity.IdentityCheck;
-import org.hito.platform.past.AsOfTime;
+import org.hito.platform.AsOfTime;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -8,7 +8,7 @@ import org.hito.council.minutes.MinutesAccess;
 import org.hito.council.minutes.MinutesTable;
 import org.hito.council.round.Round;
 import org.hito.council.round.RoundList;
-import org.hito.platform.past.AsOfTime;
+import org.hito.platform.AsOfTime;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 

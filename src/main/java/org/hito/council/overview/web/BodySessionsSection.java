@@ -7,7 +7,7 @@ import org.hito.council.minutes.MinutesList;
 import org.hito.council.minutes.web.MinutesViews;
 import org.hito.council.session.SessionAccess;
 import org.hito.council.session.SessionList;
-import org.hito.platform.past.AsOfTime;
+import org.hito.platform.AsOfTime;
 import org.springframework.stereotype.Component;
 import org.springframework.ui.Model;
 

@@ -28,7 +28,7 @@ import org.hito.council.rule.TieBreak;
 import org.hito.council.rule.Vote;
 import org.hito.council.rule.WinningRule;
 import org.hito.initiative.Phase;
-import org.hito.platform.past.AsOfTime;
+import org.hito.platform.AsOfTime;
 import org.hito.workflow.task.answer.AnswerDifference;
 import org.jspecify.annotations.Nullable;
 

@@ -23,7 +23,7 @@ import org.hito.council.session.Office;
 import org.hito.council.session.SessionMode;
 import org.hito.council.session.SessionStatus;
 import org.hito.council.session.attendance.Guest;
-import org.hito.platform.past.AsOfTime;
+import org.hito.platform.AsOfTime;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -22,7 +22,7 @@ import org.hito.creation.revision.StrategyRevision;
 import org.hito.creation.revision.VisibleRevisions;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.InitiativeAccess;
-import org.hito.platform.past.AsOfTime;
+import org.hito.platform.AsOfTime;
 import org.hito.workflow.task.command.TextDrafts.TextDraft;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;

@@ -4,8 +4,8 @@ import java.util.UUID;
 import org.hito.firms.need.NeedArea;
 import org.hito.firms.need.NeedFilter;
 import org.hito.firms.need.NeedStatus;
-import org.hito.platform.EnumParser;
 import org.hito.platform.Ids;
+import org.hito.platform.text.EnumParser;
 import org.jspecify.annotations.Nullable;
 
 /** The query parameters that filter a list of needs. */

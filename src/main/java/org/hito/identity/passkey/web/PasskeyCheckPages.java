@@ -7,7 +7,7 @@ import org.hito.identity.IdentityChecks;
 import org.hito.identity.People;
 import org.hito.identity.passkey.Passkeys;
 import org.hito.identity.web.ReturnPath;
-import org.hito.platform.Verbatim;
+import org.hito.platform.text.Verbatim;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
 import org.springframework.stereotype.Controller;

@@ -8,7 +8,7 @@ import org.hito.identity.NewCredentials;
 import org.hito.identity.People;
 import org.hito.identity.passkey.Passkeys;
 import org.hito.identity.web.Sessions;
-import org.hito.platform.Verbatim;
+import org.hito.platform.text.Verbatim;
 import org.springframework.stereotype.Controller;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;

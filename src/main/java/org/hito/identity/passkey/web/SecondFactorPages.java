@@ -9,7 +9,7 @@ import org.hito.identity.PersonView;
 import org.hito.identity.passkey.Passkeys;
 import org.hito.identity.web.ReturnPath;
 import org.hito.identity.web.Sessions;
-import org.hito.platform.Verbatim;
+import org.hito.platform.text.Verbatim;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
 import org.springframework.stereotype.Controller;

@@ -14,7 +14,7 @@ import org.hito.organisation.contact.Contacts;
 import org.hito.organisation.contact.InviteContact;
 import org.hito.organisation.contact.RecordingTeams;
 import org.hito.organisation.register.Organisation;
-import org.hito.platform.past.AsOfTime;
+import org.hito.platform.AsOfTime;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 

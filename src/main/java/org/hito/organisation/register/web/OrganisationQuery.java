@@ -7,8 +7,8 @@ import java.util.UUID;
 import org.hito.organisation.register.ActorKind;
 import org.hito.organisation.register.FirmSize;
 import org.hito.organisation.register.OrganisationFilter;
-import org.hito.platform.EnumParser;
 import org.hito.platform.Ids;
+import org.hito.platform.text.EnumParser;
 import org.jspecify.annotations.Nullable;
 import org.springframework.web.util.UriComponentsBuilder;
 

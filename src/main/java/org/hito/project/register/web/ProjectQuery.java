@@ -1,8 +1,8 @@
 package org.hito.project.register.web;
 
 import java.util.Optional;
-import org.hito.platform.EnumParser;
 import org.hito.platform.Ids;
+import org.hito.platform.text.EnumParser;
 import org.hito.project.register.ProjectFilter;
 import org.hito.project.register.ProjectKind;
 import org.hito.project.register.ProjectStage;

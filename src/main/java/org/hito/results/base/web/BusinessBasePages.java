@@ -16,7 +16,7 @@ import org.hito.platform.file.WrongFileType;
 import org.hito.platform.problem.BadInput;
 import org.hito.platform.problem.ProblemException;
 import org.hito.platform.problem.TooLarge;
-import org.hito.platform.web.LargeUploadRoute;
+import org.hito.platform.servlet.LargeUploadRoute;
 import org.hito.results.base.BusinessBases;
 import org.hito.results.base.DefineClusterCodes;
 import org.hito.results.base.ExtractDetails;

@@ -1,7 +1,7 @@
 package org.hito.workflow.teamwork.web;
 
 import java.util.UUID;
-import org.hito.platform.past.AsOfTime;
+import org.hito.platform.AsOfTime;
 import org.hito.workflow.task.MyTasks;
 import org.hito.workflow.task.page.TaskPageSection;
 import org.hito.workflow.teamwork.TeamComments;
