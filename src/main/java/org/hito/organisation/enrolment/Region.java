@@ -95,15 +95,24 @@ public final class Region {
         if (isTownWithDepartment(together)) {
             return Stream.of(together);
         }
+        List<String> coded = names.size() == 1 ? codesAmong(cells, together) : List.of();
+        if (coded.size() == 1) {
+            return coded.stream();
+        }
         boolean namedRow = line.contains("\t") && !names.isEmpty();
         return cells.stream()
-                .filter(it -> names.contains(it) || (namedRow ? isCodeOf(it, names) : it.length() > 3))
+                .filter(it -> names.contains(it) || (!namedRow && it.length() > 3))
                 .flatMap(Region::splitSentence);
     }
 
-    private static boolean isCodeOf(String number, List<String> names) {
-        return names.stream()
-                .anyMatch(it -> !Collections.disjoint(Municipalities.codes(it), Municipalities.codes(number)));
+    /** The towns of this name whose code, or whose department's code, is in one of the cells. */
+    private static List<String> codesAmong(List<String> cells, String name) {
+        return Municipalities.codes(name).stream()
+                .filter(code -> cells.contains(Municipalities.department(code))
+                        || cells.stream()
+                                .anyMatch(it -> !it.equals(name)
+                                        && Municipalities.codes(it).contains(code)))
+                .toList();
     }
 
     private static boolean isTownWithDepartment(String text) {

@@ -46,6 +46,15 @@ class RegionTest {
         assertThat(Region.parse(region.text()).text()).isEqualTo(region.text());
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"Barbosa;68", "Barbosa\t68077", "68\t68077\tBarbosa", "Barbosa;68077", "Santander\tBarbosa"})
+    void aCodeOrADepartmentBesideItsTownTellsNamesakesApart(String row) {
+        assertThat(List.of("Barbosa (Santander)", "Barbosa (Antioquia)", "Girón"))
+                .filteredOn(validated("Medellín;05\n" + row)::contains)
+                .containsExactly("Barbosa (Santander)");
+    }
+
     @Test
     void aDepartmentAfterItsTownIsNoSecondTown() {
         assertThat(List.of("Sincelejo", "Sucre (Sucre)"))
