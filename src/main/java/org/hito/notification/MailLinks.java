@@ -17,11 +17,10 @@ class MailLinks {
 
     private static final Logger LOG = LoggerFactory.getLogger(MailLinks.class);
 
-    
     private final String base;
 
     MailLinks(PublicUrl publicUrl) {
-        
+
         this.base = publicUrl.mailWaits() ? PLACEHOLDER : publicUrl.of("");
         if (publicUrl.mailWaits()) {
             LOG.warn("Mail waits until {} is set to the address at which people reach Hito", PublicUrl.SETTING);

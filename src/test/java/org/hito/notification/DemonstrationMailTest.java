@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Clock;
 import org.hito.notification.smtp.SmtpConfiguration;
 import org.hito.platform.community.CommunityProfile;
+import org.hito.platform.community.PublicUrl;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
@@ -25,7 +26,13 @@ class DemonstrationMailTest {
 
     @Configuration(proxyBeanMethods = false)
     @EnableConfigurationProperties(NotificationSettings.class)
-    @Import({CommunityProfile.class, DemoMailTransport.class, SmtpMailTransport.class, SmtpConfiguration.class})
+    @Import({
+        CommunityProfile.class,
+        PublicUrl.class,
+        DemoMailTransport.class,
+        SmtpMailTransport.class,
+        SmtpConfiguration.class
+    })
     static class Doors {}
 
     @Test

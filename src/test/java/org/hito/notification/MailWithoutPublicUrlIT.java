@@ -116,6 +116,13 @@ class MailWithoutPublicUrlIT {
     }
 
     @Test
+    void aUserIsPromisedNoMail() {
+        assertThat(Answer.of(mvc, 200, get("/me/notifications").with(as.visitor("admin"))))
+                .contains("aún no envía correos")
+                .doesNotContain("Se envían a");
+    }
+
+    @Test
     void anExplicitLocalhostIsRespected() {
         MockEnvironment environment = configured("http://localhost:8080");
         MailLinks links = new MailLinks(new PublicUrl(environment));

@@ -1,6 +1,5 @@
 package org.hito.modelling.release;
 
-import org.hito.workflow.validation.RegionTranslations;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
@@ -8,8 +7,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import org.hito.workflow.region.RegionFolder;
 import org.hito.workflow.validation.ModelFault;
+import org.hito.workflow.validation.RegionTranslations;
 import org.hito.workflow.validation.TranslationFile;
 
 /**
@@ -40,7 +39,8 @@ record ReleaseMerge(Map<String, byte[]> base, Map<String, byte[]> draft, Map<Str
 
     private boolean conflicts(String name) {
         return changedInBoth(name)
-                && !(RegionTranslations.ENGLISH.contains(name) && mergedTexts(name).isPresent());
+                && !(RegionTranslations.ENGLISH.contains(name)
+                        && mergedTexts(name).isPresent());
     }
 
     private boolean changedInBoth(String name) {

@@ -1,6 +1,7 @@
 package org.hito.notification.web;
 
 import java.util.List;
+import org.hito.identity.AccountMail;
 import org.hito.notification.Frequency;
 import org.hito.notification.MyMails;
 import org.hito.notification.NotificationPreferences;
@@ -18,10 +19,13 @@ class NotificationPreferencePages {
 
     private final NotificationPreferences notificationPreferences;
     private final MyMails mails;
+    private final AccountMail accountMail;
 
-    NotificationPreferencePages(NotificationPreferences notificationPreferences, MyMails mails) {
+    NotificationPreferencePages(
+            NotificationPreferences notificationPreferences, MyMails mails, AccountMail accountMail) {
         this.notificationPreferences = notificationPreferences;
         this.mails = mails;
+        this.accountMail = accountMail;
     }
 
     @GetMapping
@@ -29,6 +33,7 @@ class NotificationPreferencePages {
         model.addAttribute("mine", notificationPreferences.mine());
         model.addAttribute("frequencies", List.of(Frequency.values()));
         model.addAttribute("mails", mails.page(null, NEWEST).items());
+        model.addAttribute("mailLeaves", accountMail.enabled());
         return "notification/choices";
     }
 }

@@ -1,6 +1,5 @@
 package org.hito.workflow.engine;
 
-import org.hito.workflow.validation.RegionTranslations;
 import java.nio.charset.StandardCharsets;
 import java.util.Collection;
 import java.util.List;
@@ -11,8 +10,8 @@ import java.util.stream.Collectors;
 import org.apache.commons.codec.digest.DigestUtils;
 import org.camunda.bpm.engine.RepositoryService;
 import org.camunda.bpm.engine.repository.Resource;
-import org.hito.workflow.region.RegionFolder;
 import org.hito.workflow.region.RegionModels;
+import org.hito.workflow.validation.RegionTranslations;
 import org.springframework.stereotype.Component;
 
 /** Finds the older Camunda deployments whose models or forms differ from the latest in a way that affects running processes. */

@@ -1,6 +1,5 @@
 package org.hito.workflow.region;
 
-import org.hito.workflow.validation.RegionTranslations;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -12,6 +11,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.hito.workflow.validation.ModelFault;
 import org.hito.workflow.validation.ModelFiles;
+import org.hito.workflow.validation.RegionTranslations;
 
 /** A region's own model files, named like Hito's: {@code bpmn/<module>/<id>.bpmn}, {@code forms/<module>/<id>.form}. */
 public record RegionFolder(SortedMap<String, byte[]> files, List<ModelFault> faults) {
