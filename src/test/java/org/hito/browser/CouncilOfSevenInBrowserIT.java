@@ -105,7 +105,7 @@ class CouncilOfSevenInBrowserIT {
     private void says(List<String> items, byte[] pdf) throws IOException {
         String words = MinutesPdfText.text(pdf);
         assertThat(words)
-                .contains("Medio de convocatoria Por correo electrónico a cada miembro")
+                .contains("Medio de convocatoria Mediante aviso en Hito a cada miembro")
                 .contains("Sesión ordinaria", "de un total de siete", "Los asistentes aprobaron")
                 .contains(name("substitute") + " (suplente de " + name("council3") + ")")
                 .containsPattern("Presencial, (desde las|de) \\d\\d:\\d\\d")
