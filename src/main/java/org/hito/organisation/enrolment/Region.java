@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.hito.platform.colombia.Municipalities;
 import org.hito.platform.problem.BadInput;
@@ -100,9 +101,19 @@ public final class Region {
             return coded.stream();
         }
         boolean namedRow = line.contains("\t") && !names.isEmpty();
-        return cells.stream()
-                .filter(it -> names.contains(it) || (!namedRow && it.length() > 3))
-                .flatMap(Region::splitSentence);
+        int codeOffset = names.isEmpty() || names.contains(cells.getFirst()) ? 1 : -1;
+        return IntStream.range(0, cells.size())
+                .filter(it -> names.contains(cells.get(it))
+                        || (!namedRow && cells.get(it).length() > 3))
+                .boxed()
+                .flatMap(it -> withCodeBeside(cells, it, it + codeOffset));
+    }
+
+    /** In a row of several towns, the codes stand either all before their names or all after them. */
+    private static Stream<String> withCodeBeside(List<String> cells, int name, int code) {
+        boolean hasCode = code >= 0 && code < cells.size() && cells.get(code).matches("[\\d.]+");
+        List<String> coded = hasCode ? codesAmong(List.of(cells.get(code)), cells.get(name)) : List.of();
+        return coded.size() == 1 ? coded.stream() : splitSentence(cells.get(name));
     }
 
     /** The towns of this name whose code, or whose department's code, is in one of the cells. */

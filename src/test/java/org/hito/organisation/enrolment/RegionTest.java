@@ -48,7 +48,16 @@ class RegionTest {
 
     @ParameterizedTest
     @ValueSource(
-            strings = {"Barbosa;68", "Barbosa\t68077", "68\t68077\tBarbosa", "Barbosa;68077", "Santander\tBarbosa"})
+            strings = {
+                "Barbosa;68",
+                "Medellín\t05001\tBarbosa\t68077",
+                "Medellín\t05\tBarbosa\t68",
+                "05001\tMedellín\t68077\tBarbosa",
+                "Barbosa\t68077",
+                "68\t68077\tBarbosa",
+                "Barbosa;68077",
+                "Santander\tBarbosa"
+            })
     void aCodeOrADepartmentBesideItsTownTellsNamesakesApart(String row) {
         assertThat(List.of("Barbosa (Santander)", "Barbosa (Antioquia)", "Girón"))
                 .filteredOn(validated("Medellín;05\n" + row)::contains)
