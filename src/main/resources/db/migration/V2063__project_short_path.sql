@@ -1,2 +1,3 @@
 -- A small project takes the short path, which has only the gates G2 and G4.
-alter table project add column path text not null default 'FULL' check (path in ('FULL', 'SHORT'));
+ALTER TABLE project ADD COLUMN path text NOT NULL DEFAULT 'FULL' CHECK (path IN ('FULL', 'SHORT'));
+SELECT keep_past('project');
