@@ -15,8 +15,11 @@ import org.hito.demo.DemoStory.ProjectStory;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
 import org.hito.project.proposal.ProposeProjectStart;
+import org.hito.project.proposal.RepeatProject;
 import org.hito.project.register.GateDeciders;
+import org.hito.project.register.ProjectModels;
 import org.hito.project.register.Projects;
+import org.hito.project.small.process.ProposeSmallProject;
 import org.hito.workflow.task.TaskOperations;
 import org.hito.workflow.task.TaskRow;
 import org.hito.workflow.task.command.FormCommands;
@@ -137,15 +140,25 @@ class DemoProjects {
     }
 
     private void propose(ProjectStory projectStory, UUID initiative) {
+        boolean small = projectStory.proposal().has("payers");
+        String form = small ? ProjectModels.SMALL_PROPOSAL : PROPOSE;
         ObjectNode storyAnswers = texts.answers(
-                PROPOSE, Map.of(PROPOSE, projectStory.proposal()), projectStory.words(), demoActionRunner.today());
+                form, Map.of(form, projectStory.proposal()), projectStory.words(), demoActionRunner.today());
+        String repeats = projectStory.repeats();
         if (storyAnswers.has(GROUP)) {
             storyAnswers.put(
                     GROUP,
                     groups.id(initiative, storyAnswers.path(GROUP).asString()).toString());
         }
-        demoActionRunner.run(
-                projectStory.by(), () -> commands.submit(ProposeProjectStart.class, initiative, storyAnswers));
+        demoActionRunner.run(projectStory.by(), () -> {
+            if (repeats != null) {
+                commands.submit(RepeatProject.class, named(initiative, repeats), storyAnswers);
+            } else if (small) {
+                commands.submit(ProposeSmallProject.class, initiative, storyAnswers);
+            } else {
+                commands.submit(ProposeProjectStart.class, initiative, storyAnswers);
+            }
+        });
     }
 
     /** @param gateChoice the gate decision, or null if the task is not a gate review */

@@ -96,6 +96,7 @@ record DemoStory(
             int every,
             String by,
             Map<String, String> words,
+            @Nullable String repeats,
             ObjectNode proposal,
             List<GateChoice> gates,
             @Nullable List<StoryBallot> votes,

@@ -48,6 +48,7 @@ class AuditSentences {
             "received",
             "released",
             "screeningCost",
+            "shortPathLimit",
             "total",
             "writtenOff",
             "yearly");
@@ -78,6 +79,7 @@ class AuditSentences {
             Map.entry(SharedAuditEvents.PROJECT_MONEY_SPENT, "amount"),
             Map.entry(SharedAuditEvents.PROJECT_SPENDING_REFUSED, "amount"),
             Map.entry(ProjectAuditEvents.SCOPE_FLAGGED, "flags"),
+            Map.entry(ProjectAuditEvents.GATE_ASSESSED, "score"),
             Map.entry(DocumentAuditEvents.UPLOADED, "name"),
             Map.entry(SharedAuditEvents.INITIATIVE_MILESTONE_SUBMITTED, OF_PAPER),
             Map.entry(SharedAuditEvents.INITIATIVE_OPERATING, "since"),

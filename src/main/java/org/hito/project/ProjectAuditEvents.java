@@ -3,6 +3,7 @@ package org.hito.project;
 /** The permanent names of this module's audit events. */
 public final class ProjectAuditEvents {
 
+    public static final String AMOUNT_REOPENED = "project.amount-reopened";
     public static final String ANNULLED = "project.annulled";
     public static final String BEFORE_COUNCIL = "project.before-council";
     public static final String CORRECTED = "project.corrected";
@@ -21,6 +22,7 @@ public final class ProjectAuditEvents {
     public static final String IDEA_REVISED = "project.idea-revised";
     public static final String IMPORT_REVERSED = "project.import-reversed";
     public static final String IMPORTED = "project.imported";
+    public static final String LEFT_SHORT_PATH = "project.left-short-path";
     public static final String MONEY_FREED = "project.money-freed";
     public static final String MONEY_STOPPED = "project.money-stopped";
     public static final String PROGRESS_REPORTED = "project.progress-reported";

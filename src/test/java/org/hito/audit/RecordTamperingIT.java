@@ -388,6 +388,9 @@ class RecordTamperingIT {
             council_opinion | grounds = 'Nada' | opinion IS NULL AND grounds IS NULL | opinion grounds
             council_round_seat | recused_at = past_change() | recusal IS NULL | recusal recusedAt
             operation_founding | done_at = opened_at - interval '9 days' | done_at < opened_at + interval '1 second' | initiative foundedAt
+            project | path = 'SHORT' | path = 'FULL' | project projectPath
+            project | path = 'FULL' | path = 'SHORT' | project projectPath
+            project_decision | rework = true | NOT rework | gate rework
             project | working_group = id | true | project workingGroup
             initiative_plan_change | person = (SELECT id FROM person WHERE username = 'admin') | true | milestone actor
             business_answer | words = 'Nada' | true | need words

@@ -9,7 +9,7 @@ import java.util.UUID;
 import org.hito.platform.ActingUser;
 import org.hito.platform.CurrentUser;
 import org.hito.project.gate.ReassignGates;
-import org.hito.project.proposal.ProposalFlashMessage;
+import org.hito.project.proposal.ProposalForms;
 import org.hito.project.register.Project;
 import org.hito.project.register.Projects;
 import org.hito.testing.TestClock;
@@ -51,7 +51,7 @@ class GateSeparationOfDutiesTest extends ProjectJourney {
     Projects projects;
 
     @Autowired
-    ProposalFlashMessage proposalFlashMessage;
+    ProposalForms proposalForms;
 
     @Autowired
     NextStepFinder nextStepFinder;
@@ -158,7 +158,7 @@ class GateSeparationOfDutiesTest extends ProjectJourney {
     }
 
     private String toldOf(Project project) {
-        return currentUser.as(ActingUser.person(as.view("director").id()), () -> proposalFlashMessage.of(project));
+        return currentUser.as(ActingUser.person(as.view("director").id()), () -> proposalForms.outcome(project));
     }
 
     @Test

@@ -106,6 +106,17 @@ abstract class ProjectJourney extends InitiativeJourney {
         return client.post(person, "/api/projects/" + project + "/reopen", Map.of("grounds", "Se canceló por error"));
     }
 
+    /** How many red flags of a kind the project has. */
+    long flagged(String kind, String project) {
+        return client.get("auditor", "/api/audit/clues?limit=200&clue=" + kind)
+                .must(200)
+                .body()
+                .path("items")
+                .valueStream()
+                .filter(it -> it.at("/entry/data/project").asString("").equals(project))
+                .count();
+    }
+
     void assertRecordsMatchAuditLog() {
         assertThat(recordCheck.in(
                         Set.of(AuditStream.initiative(UUID.fromString(initiative))),

@@ -44,13 +44,16 @@ record Answers(Chamber chamber, String form, Map<String, ?> fixed) implements Sc
         Object answer = fixed.containsKey(key)
                 ? fixed.get(key)
                 : switch (text(field, "/type")) {
-                    case "number" -> number(key, initial);
+                    case "number" ->
+                        isSmallProposal() && key.equals("amount") && initial.isNumber()
+                                ? changedAmount(initial)
+                                : number(key, initial);
                     case "datetime" -> day(key, initial);
                     case "textfield", "textarea" ->
                         isLeftBlank(field, initial)
                                 ? chamber.unique("Lo que faltaba decir")
                                 : words(key, initial, list, row);
-                    case "checkbox" -> ticked(list);
+                    case "checkbox" -> key.equals("approve") ? Boolean.valueOf(chamber.chance(50)) : ticked(list);
                     case "select", "radio" -> option(field, initial, list, row);
                     case "checklist", "taglist" -> options(field);
                     case "filepicker" ->
@@ -63,6 +66,15 @@ record Answers(Chamber chamber, String form, Map<String, ?> fixed) implements Sc
     /** A chamber's own forms decide on branches and loops, so every answer is right. */
     private boolean isOwnForm() {
         return form.startsWith("own");
+    }
+
+    private boolean isSmallProposal() {
+        return form.equals("propose-small-project");
+    }
+
+    /** A small project often grows, and sometimes beyond the limit. */
+    private long changedAmount(JsonNode initial) {
+        return initial.asLong() + (chamber.mistake(70) ? 5_000_000L * chamber.between(1, 8) : 0);
     }
 
     private @Nullable Object number(String key, JsonNode initial) {
@@ -86,7 +98,9 @@ record Answers(Chamber chamber, String form, Map<String, ?> fixed) implements Sc
         if (key.startsWith("plannedM")) {
             return chamber.day(90 * Integer.parseInt(key.substring("plannedM".length())));
         }
-        return FUTURE_DAYS.contains(key) && !initial.isString() ? chamber.day(chamber.between(5, 120)) : null;
+        return (FUTURE_DAYS.contains(key) || (isSmallProposal() && key.equals("endsOn"))) && !initial.isString()
+                ? chamber.day(chamber.between(5, 120))
+                : null;
     }
 
     /** An import may leave a text empty that a later form requires. */
@@ -113,7 +127,9 @@ record Answers(Chamber chamber, String form, Map<String, ?> fixed) implements Sc
                     : null;
         }
         return switch (key) {
-            case "contributor" -> chamber.pick(list.equals("contributions") || chamber.chance(30) ? FIRMS : FUNDERS);
+            case "contributor" ->
+                chamber.pick(
+                        list.equals("contributions") || list.equals("payers") || chamber.chance(30) ? FIRMS : FUNDERS);
             case "waitsFor" -> "";
             case "payee" -> chamber.mistake(5) ? chamber.pick(FIRMS) : "Litografía Central";
             case "name", "firm", "actor" -> name(list, row);

@@ -91,6 +91,7 @@ final class ModelOperations {
     static final List<Operation> SETTINGS = List.of(
             setting("GATES_BY_TWO", "ON", "OFF"),
             setting("MACRO_AMOUNT", "15000000", "30000000", "900000000"),
+            setting("SHORT_PATH_AMOUNT", "30000000", "10000000", "0"),
             setting("REGION", "Manizales", ""));
 
     private ModelOperations() {}

@@ -26,6 +26,7 @@ final class MoneyInvariants {
 
     private static final List<String> OF_PLEDGE = List.of("received", "spent", "outstanding", "balance");
     private static final int MONEY_SHEET = 3;
+    private static final long HIGHEST_SHORT_PATH_LIMIT = 30_000_000;
 
     private final Chamber chamber;
     private final JsonNode initiative;
@@ -111,6 +112,25 @@ final class MoneyInvariants {
                         totals(text(it, "/currency")),
                         List.of("received", "spent")));
         projects.forEach(this::assertSpending);
+        projects.forEach(this::assertFullGateAboveLimit);
+    }
+
+    /** Only a G2 of the full path has a score. An imported project may have passed its G2 elsewhere. */
+    private void assertFullGateAboveLimit(JsonNode listed) {
+        if (listed.at("/budget/released").asLong() <= HIGHEST_SHORT_PATH_LIMIT) {
+            return;
+        }
+        JsonNode project = chamber.read("/projects/" + text(listed, "/id"));
+        long execution = project.path("parts")
+                .valueStream()
+                .filter(is("/purpose", "EXECUTION").and(it -> it.hasNonNull("releasedAt")))
+                .mapToLong(it -> it.path("amount").asLong())
+                .sum();
+        if (execution > HIGHEST_SHORT_PATH_LIMIT && !project.has("earlierGates")) {
+            assertThat(chamber.all("/gate-decisions?project=" + text(listed, "/id")))
+                    .as("the decisions that released %d to %s", execution, text(listed, "/name"))
+                    .anyMatch(is("/gate", "G2").and(is("/decision", "GO")).and(it -> it.hasNonNull("score")));
+        }
     }
 
     /** An expense in another currency counts with its value in pesos, which one of an earlier release may lack. */

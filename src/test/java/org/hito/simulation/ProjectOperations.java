@@ -18,14 +18,30 @@ final class ProjectOperations {
     static final List<Operation> PROJECTS = List.of(
             post("/initiatives/{initiative}/projects")
                     .where("initiative", is("/status", "OPERATING").or(is("/phase", "IMPLEMENTATION")))
-                    .when(it -> it.chamber.all(it.fill("/projects?initiative={initiative}")).stream()
-                                    .filter(RUNNING)
-                                    .count()
-                            < MOST_RUNNING)
+                    .when(it -> hasRoom(it, "FULL"))
                     .form("propose-project?initiative={initiative}")
                     .creates("project")
                     .weight(4)
                     .essential(),
+            post("/initiatives/{initiative}/small-projects")
+                    .where("initiative", is("/status", "OPERATING").or(is("/phase", "IMPLEMENTATION")))
+                    .when(it -> hasRoom(it, "SHORT"))
+                    .form("propose-small-project?initiative={initiative}")
+                    .creates("project")
+                    .weight(5),
+            post("/projects/{project}/change-amount")
+                    .where(
+                            "project",
+                            is("/path", "SHORT").and(is("/gate", "G4")).and(RUNNING))
+                    .offeredAs("change-amount")
+                    .weight(4),
+            post("/projects/{project}/repetition")
+                    .where("project", RUNNING.negate())
+                    .form("propose-project?about={project}")
+                    .offeredAs("repeat"),
+            post("/projects/{project}/small-repetition")
+                    .where("project", is("/path", "SHORT").and(RUNNING.negate()))
+                    .form("propose-small-project?about={project}"),
             post("/projects/{project}/cancel")
                     .by(Who.DIRECTOR)
                     .where("project", RUNNING)
@@ -62,6 +78,13 @@ final class ProjectOperations {
                     .offeredAs("cancel"));
 
     private ProjectOperations() {}
+
+    private static boolean hasRoom(Attempt attempt, String path) {
+        return attempt.chamber.all(attempt.fill("/projects?initiative={initiative}")).stream()
+                        .filter(RUNNING.and(is("/path", path)))
+                        .count()
+                < MOST_RUNNING;
+    }
 
     private static Object request(Attempt attempt) {
         JsonNode type = attempt.chamber.pick(attempt.chamber

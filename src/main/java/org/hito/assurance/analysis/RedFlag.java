@@ -9,19 +9,25 @@ import io.swagger.v3.oas.annotations.media.Schema;
  */
 @Schema(name = "Clue")
 public enum RedFlag {
-    /** The person who prepared something also decided on it. */
+    /** The person who prepared something also decided on it. A project is flagged at the first such gate, and never on the short path. */
     SAME_PERSON("""
             JOIN LATERAL (SELECT p.seq, NULL::text AS day FROM audit_entry p JOIN audit_value w USING (stream, seq)
               WHERE p.stream = e.stream AND p.seq < e.seq AND p.actor = coalesce(CAST(d ->> 'person' AS uuid), e.actor)
-                AND p.event = ANY (CASE e.event WHEN 'project.gate-decided' THEN ARRAY['project.proposed', 'project.idea-revised',
-                    'project.screened', 'project.formulated', 'project.progress-reported', 'project.results-reported']
+                AND p.event = ANY (CASE e.event WHEN 'project.gate-decided' THEN :project-work
                   WHEN 'publication.published' THEN ARRAY['publication.submitted'] ELSE ARRAY['task.submitted'] END)
                 AND CASE
                   WHEN e.event = 'project.gate-decided' THEN audit_readable(w.data) ->> 'project' = d ->> 'project'
                   WHEN e.event = 'publication.published' THEN audit_readable(w.data) ->> 'id' = d ->> 'id'
                   ELSE audit_readable(w.data) ->> 'process' ~ '^(phase-|project-|initiative-lifecycle|founding|operating-year)' END
               ORDER BY p.seq DESC LIMIT 1) other ON true
-            WHERE e.event IN ('project.gate-decided', 'publication.published', :ballots)
+            WHERE e.event IN ('project.gate-decided', 'publication.published', :ballots) AND (e.event <> 'project.gate-decided'
+              OR d ->> 'projectPath' IS NULL AND NOT EXISTS (
+                SELECT 1 FROM audit_entry g JOIN audit_value x USING (stream, seq)
+                WHERE g.stream = e.stream AND g.seq < e.seq AND g.event = e.event
+                  AND audit_readable(x.data) ->> 'project' = d ->> 'project' AND audit_readable(x.data) ->> 'projectPath' IS NULL
+                  AND EXISTS (SELECT 1 FROM audit_entry p JOIN audit_value w USING (stream, seq)
+                    WHERE p.stream = g.stream AND p.seq < g.seq AND p.actor = g.actor AND p.event = ANY (:project-work)
+                      AND audit_readable(w.data) ->> 'project' = d ->> 'project')))
             """),
     /**
      * A firm votes on a matter to which it is a party, or is paid where it votes or contributes. Any of its names in the
@@ -108,6 +114,34 @@ public enum RedFlag {
             WHERE e.event IN ('actor.expense-before-release', 'actor.expense-valued') AND d ->> 'aboveRelease' IS DISTINCT FROM 'false'
             """),
 
+    /**
+     * A small project first pays a payee of other small projects that were proposed within 90 days of it, and their releases together exceed the
+     * limit of its proposal.
+     */
+    SPLIT_PROJECT("""
+            JOIN LATERAL (
+              WITH small AS (
+                SELECT it ->> 'project' AS project, min(p.at) AS proposed, sum(CAST(it ->> 'released' AS numeric)) AS released,
+                       max(CAST(it ->> 'shortPathLimit' AS numeric)) AS most
+                FROM audit_entry p JOIN audit_value w USING (stream, seq), audit_readable(w.data) it
+                WHERE p.stream = e.stream AND p.seq < e.seq AND p.event IN ('project.proposed', 'project.gate-decided', 'project.left-short-path')
+                  AND (it ->> 'projectPath' IS NOT NULL OR p.event = 'project.left-short-path')
+                GROUP BY 1 HAVING NOT bool_or(p.event = 'project.left-short-path')),
+              paid AS (
+                SELECT it ->> 'project' AS project, min(p.seq) AS seq
+                FROM audit_entry p JOIN audit_value w USING (stream, seq), audit_readable(w.data) it
+                WHERE d ->> 'project' IN (SELECT project FROM small) AND p.stream = e.stream AND p.seq <= e.seq
+                  AND p.event IN ('project.money-spent', 'actor.contribution-spent') AND firm_key(it ->> 'payee') = firm_key(d ->> 'payee')
+                  AND coalesce(it ->> 'expense', '') NOT IN (SELECT record::text FROM annulment WHERE type = 'movement')
+                GROUP BY 1)
+              SELECT max(paid.seq) FILTER (WHERE paid.seq < e.seq) AS seq, NULL::text AS day
+              FROM small own JOIN small near ON near.proposed BETWEEN own.proposed - interval '90 days' AND own.proposed + interval '90 days'
+              JOIN paid ON paid.project = near.project
+              WHERE d ->> 'project' IS NOT NULL AND own.project = d ->> 'project'
+              HAVING count(*) > 1 AND max(paid.seq) = e.seq AND sum(near.released) > max(own.most)) other ON true
+            WHERE e.event IN ('project.money-spent', 'actor.contribution-spent')
+            """),
+
     /** An initiative with receipts was marked as a trial, which takes its money out of the statements. */
     TRIAL_WITH_RECEIPTS("""
             JOIN LATERAL (SELECT last.seq, NULL::text AS day FROM (
@@ -136,6 +170,9 @@ public enum RedFlag {
             'council.ballot-cast', 'council.ballot-changed', 'council.ballot-cast-for', 'council.ballot-changed-for', 'council.ballot-by-hand',
             'council.ballot-by-phone', 'council.secret-ballot-cast', 'council.choice-cast', 'council.choice-changed', 'council.choice-by-hand'""";
 
+    private static final String PROJECT_WORK = """
+            ARRAY['project.proposed', 'project.idea-revised', 'project.screened', 'project.formulated', 'project.progress-reported',
+            'project.results-reported']""";
     private static final String BECAME =
             "'business.commitment-kept', 'business.commitment-partly-kept', 'business.commitment-not-kept'";
 
@@ -149,6 +186,7 @@ public enum RedFlag {
         this.condition = condition
                 .replace(":ballots", BALLOTS)
                 .replace(":became", BECAME)
+                .replace(":project-work", PROJECT_WORK)
                 .replace(":moved-to", row("it.payee", MOVED))
                 .replace(":moved-files", row("to_jsonb(it.evidence)", MOVED))
                 .replace(":spent-files", row("CAST(it.evidence AS jsonb)", SPENT));

@@ -91,6 +91,13 @@ class RedFlagScanner {
               SELECT paid.stream, payee FROM paid, unnest(payees) payee, firm_named(payee) named WHERE named.keys && related))
             """.formatted(RedFlag.BALLOTS);
 
+    /** Leaves out the expenses of other projects before {@link RedFlag#SPLIT_PROJECT} reads the stream for each. */
+    private static final String ONLY_SMALL_PROJECTS = """
+            AND d ->> 'project' IN (SELECT audit_readable(w.data) ->> 'project'
+              FROM asked a JOIN audit_entry p ON p.stream = a.stream JOIN audit_value w ON w.stream = p.stream AND w.seq = p.seq
+              WHERE p.event = 'project.proposed' AND strpos(w.data, '"projectPath"') > 0)
+            """;
+
     private static final String HIDDEN = """
             WITH asked AS MATERIALIZED (SELECT stream, 0 AS after, seq AS until FROM portfolio_clue_looked), found AS (%s)
             SELECT DISTINCT stream, seq FROM found f
@@ -162,7 +169,10 @@ class RedFlagScanner {
 
     private static String scanSql(String rangeSql) {
         return LOOK.formatted(
-                rangeSql, found(List.of(RedFlag.values()), Map.of(RedFlag.SAME_FIRM, ONLY_RELATED_PAYEES)));
+                rangeSql,
+                found(
+                        List.of(RedFlag.values()),
+                        Map.of(RedFlag.SAME_FIRM, ONLY_RELATED_PAYEES, RedFlag.SPLIT_PROJECT, ONLY_SMALL_PROJECTS)));
     }
 
     private boolean scan(String sql, Duration atMost) {

@@ -53,7 +53,8 @@ public class RedFlags {
             """ + VALUES;
 
     /** The kinds that an annulment, a new date or a narrower rule can take back, so that counting them must test them again. */
-    private static final Set<RedFlag> CAN_CLEAR = Set.of(RedFlag.NO_RECEIPT, RedFlag.LATE, RedFlag.GATE_WARNING);
+    private static final Set<RedFlag> CAN_CLEAR =
+            Set.of(RedFlag.NO_RECEIPT, RedFlag.LATE, RedFlag.GATE_WARNING, RedFlag.SAME_PERSON, RedFlag.SPLIT_PROJECT);
 
     private static final String COUNTS =
             Stream.of(RedFlag.values()).map(RedFlags::countSql).collect(Collectors.joining(" UNION ALL "));

@@ -2,12 +2,16 @@ package org.hito.briefing.brief;
 
 import java.math.BigDecimal;
 import java.time.LocalDate;
+import java.util.Comparator;
+import java.util.List;
+import org.hito.briefing.brief.Brief.Line;
 import org.hito.platform.i18n.Amounts;
 import org.hito.platform.i18n.DateFormatter;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Formats the messages, dates and amounts of a voting brief (a council member's summary of a matter) in the reader's
@@ -15,6 +19,8 @@ import org.springframework.stereotype.Component;
  */
 @Component
 public class BriefTexts {
+
+    private static final List<String> LEVELS = List.of("LOW", "MEDIUM", "HIGH");
 
     private final MessageSource messages;
     private final DateFormatter dateFormatter;
@@ -58,5 +64,26 @@ public class BriefTexts {
         }
         int space = text.lastIndexOf(' ', length);
         return text.substring(0, space > 0 ? space : length) + " […]";
+    }
+
+    /** The risks that a form lists, the most serious first. */
+    List<Line> risks(JsonNode rows) {
+        return rows.valueStream()
+                .sorted(Comparator.comparingInt(it -> -level(it, "likelihood") * level(it, "impact")))
+                .map(it -> new Line(
+                        "",
+                        it.path("risk").asString(""),
+                        get(
+                                "brief.risk",
+                                level(it, "likelihood"),
+                                level(it, "impact"),
+                                it.path("response").asString(""),
+                                it.path("response").asString("").length())))
+                .toList();
+    }
+
+    /** From 1 to 3, or 0 if a regional form uses another scale. */
+    private static int level(JsonNode risk, String field) {
+        return LEVELS.indexOf(risk.path(field).asString("")) + 1;
     }
 }

@@ -111,7 +111,7 @@ public class Briefs {
                 new Section(
                         texts.get("brief.outdated"),
                         facts.map(Facts::outdatedReviews).orElse(List.of())),
-                section("brief.risks", facts.map(this::risks).orElse(List.of())),
+                section("brief.risks", facts.map(it -> risks(it, item)).orElse(List.of())),
                 section(
                         "brief.opinion",
                         facts.map(it -> opinion(initiative, it, item.submittedAt()))
@@ -208,8 +208,11 @@ public class Briefs {
                 .toList();
     }
 
-    private List<Line> risks(Facts facts) {
-        return facts.risks().isEmpty() ? List.of(Line.of(texts.get("brief.risks.none"))) : facts.risks();
+    /** Only the form of a milestone has always asked for them. */
+    private List<Line> risks(Facts facts, Item item) {
+        return facts.risks().isEmpty() && item.kind() == ItemKind.MILESTONE
+                ? List.of(Line.of(texts.get("brief.risks.none")))
+                : facts.risks();
     }
 
     private List<Line> opinion(UUID initiative, Facts facts, Instant submitted) {

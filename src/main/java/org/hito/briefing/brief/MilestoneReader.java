@@ -1,7 +1,6 @@
 package org.hito.briefing.brief;
 
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -33,8 +32,6 @@ import tools.jackson.databind.node.MissingNode;
  */
 @Component
 class MilestoneReader implements SubmissionReader {
-
-    private static final List<String> LEVELS = List.of("LOW", "MEDIUM", "HIGH");
 
     private final VisibleDossiers dossiers;
     private final RoundAccess rounds;
@@ -97,7 +94,7 @@ class MilestoneReader implements SubmissionReader {
                         .map(it -> Line.of(it.counted()))
                         .toList(),
                 outdatedReviews(initiative, content),
-                risks(content),
+                texts.risks(data(content, "submit-milestone").path("risks")),
                 it -> it.phase() == item.phase(),
                 earlier != null && rounds.mayReadDocuments(earlier.item()) ? compare(earlier, content) : null));
     }
@@ -143,28 +140,6 @@ class MilestoneReader implements SubmissionReader {
                                 .title(),
                         SubmissionReader.questions(differences.changedSince(initiative, it))))
                 .toList();
-    }
-
-    private List<Line> risks(JsonNode dossier) {
-        return data(dossier, "submit-milestone")
-                .path("risks")
-                .valueStream()
-                .sorted(Comparator.comparingInt(it -> -level(it, "likelihood") * level(it, "impact")))
-                .map(it -> new Line(
-                        "",
-                        it.path("risk").asString(""),
-                        texts.get(
-                                "brief.risk",
-                                level(it, "likelihood"),
-                                level(it, "impact"),
-                                it.path("response").asString(""),
-                                it.path("response").asString("").length())))
-                .toList();
-    }
-
-    /** From 1 to 3, or 0 if a regional form uses another scale. */
-    private static int level(JsonNode risk, String field) {
-        return LEVELS.indexOf(risk.path(field).asString("")) + 1;
     }
 
     /** The changes in a named step stand with its first remark. Changed figures are flagged wherever they are. */

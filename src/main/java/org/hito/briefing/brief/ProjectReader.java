@@ -62,7 +62,15 @@ class ProjectReader implements SubmissionReader {
                             amounts(view),
                             List.of(),
                             SubmissionReader.outdated(view.steps()),
-                            Stream.concat(warnings(sheet), risks(view)).toList(),
+                            Stream.of(
+                                            warnings(sheet),
+                                            risks(view),
+                                            texts
+                                                    .risks(json.readTree(sheet.content())
+                                                            .path("risks"))
+                                                    .stream())
+                                    .flatMap(it -> it)
+                                    .toList(),
                             it -> project.equals(it.project()),
                             previous(sheet, all));
                 });

@@ -97,7 +97,7 @@ class StepDecisionLoader {
                 .findFirst();
         return new StepDecision(
                 decision.decision().name(),
-                text("GateOutcome." + decision.decision()),
+                text(decision.label()),
                 decision.at(),
                 decision.by() == null ? vote.map(StepDecision::by).orElse(text("project.by-council")) : decision.by(),
                 vote.map(StepDecision::tally).orElse(null),

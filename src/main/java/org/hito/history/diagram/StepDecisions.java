@@ -17,7 +17,7 @@ final class StepDecisions {
 
     /** The processes whose result is the decision of the process that they call. */
     private static final Set<String> ENDING_IN_A_DECISION =
-            Set.of(ProjectModels.STAGE, ProjectModels.GATE, "request-vote");
+            Set.of(ProjectModels.STAGE, ProjectModels.SHORT_STAGE, ProjectModels.GATE, "request-vote");
 
     private static final Set<String> BALLOTS = Set.of("UserTask_VoteOnMilestone", "UserTask_ChooseAmong");
 

@@ -35,7 +35,12 @@ public abstract class NumberSetting implements CommunitySetting {
 
     /** The current value. */
     public final long number() {
-        return profile.decided(name).map(Long::parseLong).orElse(configured);
+        return profile.decided(name).map(Long::parseLong).orElseGet(this::standard);
+    }
+
+    /** The value until an administrator decides. */
+    protected long standard() {
+        return configured;
     }
 
     @Override
@@ -45,7 +50,7 @@ public abstract class NumberSetting implements CommunitySetting {
 
     @Override
     public final String configured() {
-        return String.valueOf(configured);
+        return String.valueOf(standard());
     }
 
     @Override

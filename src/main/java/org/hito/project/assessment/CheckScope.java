@@ -1,9 +1,12 @@
 package org.hito.project.assessment;
 
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import org.hito.audit.AuditLog;
 import org.hito.project.ProjectAuditEvents;
+import org.hito.project.register.Gate;
 import org.hito.project.register.Project;
 import org.hito.project.register.ProjectAnswers;
 import org.hito.project.register.ProjectAuditWriter;
@@ -19,6 +22,9 @@ import org.springframework.transaction.annotation.Transactional;
  */
 @Component
 public class CheckScope {
+
+    /** The key of the one answer with which a small project's proposal explains all its flags. */
+    public static final String EXPLANATION = "scopeExplanation";
 
     private final Projects projects;
     private final ProjectAnswers answers;
@@ -38,8 +44,8 @@ public class CheckScope {
     @Transactional(propagation = Propagation.MANDATORY)
     public boolean execute(UUID id, String processDefinitionId) {
         Project project = projects.get(id);
-        var evaluation =
-                decisions.evaluate(processDefinitionId, ScopeRules.DECISION, ScopeRules.inputs(answers.of(id)));
+        Map<String, String> given = answers.of(id);
+        var evaluation = decisions.evaluate(processDefinitionId, ScopeRules.DECISION, ScopeRules.inputs(given));
         List<ScopeFlag> found = ScopeRules.flags(evaluation);
         flags.replace(id, found);
         auditLog.record(ProjectAuditWriter.of(
@@ -49,6 +55,10 @@ public class CheckScope {
                 .with("inputs", evaluation.inputs())
                 .with("rules", evaluation.rules())
                 .reference(evaluation.reference()));
+        String explanation = given.getOrDefault(EXPLANATION, "");
+        if (!found.isEmpty() && !explanation.isEmpty() && project.gate() == Gate.G2) {
+            answer(id, Collections.nCopies(found.size(), explanation));
+        }
         return !found.isEmpty();
     }
 

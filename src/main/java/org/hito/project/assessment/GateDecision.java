@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param item the id of the question put to the council, or null
  * @param released the money that the decision released
  * @param beforeGate whether the project was cancelled before it had reached this gate
+ * @param rework whether a return only asks to correct the stage that has just ended
  */
 public record GateDecision(
         int number,
@@ -29,7 +30,8 @@ public record GateDecision(
         @Nullable UUID item,
         BigDecimal released,
         Instant at,
-        boolean beforeGate) {
+        boolean beforeGate,
+        boolean rework) {
 
     /** Whether the project waits at the same gate once it is resumed or reopened. */
     public boolean staysAtGate() {

@@ -71,9 +71,9 @@ public class GateDecisions {
         jdbc.sql("""
                         INSERT INTO project_decision
                           (project, number, gate, outcome, grounds, held_until, decided_by, rule, item, released, at, before_gate,
-                           facts, warnings, assessment)
+                           facts, warnings, assessment, rework)
                         SELECT :project, count(*) + 1, :gate, :outcome, :grounds, :until, :by, :rule, :item, :released, :at, :beforeGate,
-                          :facts, CAST(:warnings AS text[]), :assessment
+                          :facts, CAST(:warnings AS text[]), :assessment, :rework
                         FROM project_decision WHERE project = :project
                         """)
                 .param("project", project)
@@ -87,6 +87,7 @@ public class GateDecisions {
                 .param("released", decision.released())
                 .param("at", Timestamp.from(decision.at()))
                 .param("beforeGate", decision.beforeGate())
+                .param("rework", decision.rework())
                 .param("facts", json.writeValueAsString(basis.facts()))
                 .param("warnings", warnings == null ? null : warnings.toArray(String[]::new))
                 .param("assessment", basis.assessmentNumber())

@@ -103,7 +103,7 @@ public record GateFacts(
         return unfunded.signum() > 0;
     }
 
-    boolean spentNothingOfItsRelease() {
+    public boolean spentNothingOfItsRelease() {
         return releasedBefore.signum() > 0 && spent.signum() == 0;
     }
 

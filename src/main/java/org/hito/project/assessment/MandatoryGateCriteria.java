@@ -3,6 +3,8 @@ package org.hito.project.assessment;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.hito.project.register.Gate;
 import org.hito.project.register.Project;
 
@@ -12,7 +14,7 @@ import org.hito.project.register.Project;
  */
 public final class MandatoryGateCriteria {
 
-    /** Every project needs a contribution from a firm. */
+    /** A project on the full path needs a contribution from a firm. */
     static final String FIRM_CONTRIBUTION = "firmContribution";
 
     /** No lapsed condition of the council's approval freezes the money that the gate would release. */
@@ -27,6 +29,13 @@ public final class MandatoryGateCriteria {
 
     private MandatoryGateCriteria() {}
 
+    /** The answers by which a small project's one tick confirms the criteria of G1 and G2. */
+    public static Map<String, String> confirmedAtOnce() {
+        return Stream.of(Gate.G1, Gate.G2)
+                .flatMap(it -> TICKS.getOrDefault(it, List.of()).stream())
+                .collect(Collectors.toMap(it -> it, _ -> "true"));
+    }
+
     /**
      * Returns the keys of the unmet criteria at the project's next gate, in form order.
      *
@@ -36,7 +45,7 @@ public final class MandatoryGateCriteria {
         List<String> unmet = new ArrayList<>(TICKS.getOrDefault(project.gate(), List.of()).stream()
                 .filter(it -> !"true".equals(answers.get(it)))
                 .toList());
-        if (project.gate() == Gate.G2 && !firmGives) {
+        if (project.gate() == Gate.G2 && !project.isSmall() && !firmGives) {
             unmet.add(FIRM_CONTRIBUTION);
         }
         // At G2 the council itself decides again whether a project that it stopped may continue.

@@ -20,9 +20,10 @@ import org.jspecify.annotations.Nullable;
  * @param by the decider's name, or null if a council decided
  * @param round the council's vote, if the user may open it
  * @param released in pesos
- * @param score the team's own ratings, weighted, from 0 to 100; null for a cancellation
+ * @param score the team's own ratings, weighted, from 0 to 100; null for a cancellation and on the short path
  * @param facts what the records said; null for a decision from before Hito stored them
  * @param beforeGate whether the project was cancelled before it had reached this gate
+ * @param rework whether a return only asks to correct the stage that has just ended
  */
 @Schema(name = "ListedGateDecision")
 public record GateDecisionView(
@@ -43,11 +44,17 @@ public record GateDecisionView(
         @Nullable Integer score,
         List<Warning> warnings,
         @Nullable GateFacts facts,
-        boolean beforeGate) {
+        boolean beforeGate,
+        boolean rework) {
 
     /** A high rating that the records contradicted. */
     @Schema(name = "GateDecisionWarning")
     public record Warning(GateWarning code, String criterion, String text) {}
+
+    /** The message key of the outcome. */
+    public String label() {
+        return decision.key(rework);
+    }
 
     public String page() {
         return page(project, number);

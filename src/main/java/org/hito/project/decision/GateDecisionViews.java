@@ -88,7 +88,8 @@ class GateDecisionViews {
                         .map(it -> new GateDecisionView.Warning(it, it.criterion(), factTexts.warning(it)))
                         .toList(),
                 read(row.facts(), GateFacts.class).orElse(null),
-                row.beforeGate());
+                row.beforeGate(),
+                row.rework());
     }
 
     /** An acting director is named together with the director. */

@@ -35,4 +35,5 @@ record GateRow(
         @Nullable List<String> warnings,
         @Nullable String facts,
         @Nullable String finding,
-        boolean beforeGate) {}
+        boolean beforeGate,
+        boolean rework) {}

@@ -28,6 +28,7 @@ final class CouncilProjectView {
                 live.initiative(),
                 live.initiativeName(),
                 live.kind(),
+                live.path(),
                 live.stage(),
                 live.gate(),
                 live.status(),
@@ -46,7 +47,7 @@ final class CouncilProjectView {
                 submitted.group(),
                 submitted.summary(),
                 Objects.requireNonNullElse(submitted.targetPublic(), ""),
-                Objects.requireNonNullElse(submitted.intervention(), live.intervention()),
+                submitted.intervention(),
                 Objects.requireNonNullElse(submitted.bottleneck(), ""),
                 submitted.objective(),
                 submitted.findings(),
@@ -93,6 +94,7 @@ final class CouncilProjectView {
                         it.made(),
                         it.item(),
                         it.released(),
-                        it.at());
+                        it.at(),
+                        it.rework());
     }
 }

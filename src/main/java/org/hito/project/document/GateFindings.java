@@ -3,6 +3,7 @@ package org.hito.project.document;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.UUID;
 import org.hito.council.advisory.Adviser;
 import org.hito.council.advisory.Consultations;
@@ -97,8 +98,8 @@ public class GateFindings {
         Assessments.Numbered assessment = basis.assessment();
         if (assessment != null) {
             lines.addAll(requirements(project, assessment.content()));
-            lines.add(projectTexts.text(
-                    "project.findings.score", assessment.content().score()));
+            Optional.ofNullable(assessment.content().score())
+                    .ifPresent(it -> lines.add(projectTexts.text("project.findings.score", it)));
             projectTexts
                     .criteria(assessment.content())
                     .forEach(it -> lines.add("• "

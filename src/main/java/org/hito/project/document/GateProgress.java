@@ -2,8 +2,10 @@ package org.hito.project.document;
 
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.Predicate;
 import org.hito.project.register.Gate;
 import org.hito.project.register.GateOutcome;
+import org.hito.project.register.ProjectPath;
 import org.hito.project.register.ProjectStatus;
 import org.jspecify.annotations.Nullable;
 
@@ -17,7 +19,9 @@ public record GateProgress(List<GateStep> legs) {
     public enum Place {
         PASSED,
         HERE,
-        AHEAD
+        AHEAD,
+        /** Not required of a small project. */
+        SKIPPED
     }
 
     /**
@@ -27,20 +31,34 @@ public record GateProgress(List<GateStep> legs) {
      */
     public record GateStep(Gate gate, Place place, String status, ProjectView.@Nullable Decision last, int times) {}
 
+    /** Whether the project has come further than this gate. */
+    public boolean isBehind(GateStep leg) {
+        return legs.stream()
+                .anyMatch(it -> it.gate().compareTo(leg.gate()) > 0
+                        && (it.place() == Place.HERE || it.place() == Place.PASSED));
+    }
+
     /** Whether the project was cancelled, so that it will not reach the remaining gates. */
     public boolean stopped() {
         return legs.stream().anyMatch(it -> it.status().equals(ProjectStatus.KILLED.name()));
     }
 
     public static GateProgress of(ProjectView project) {
-        return new GateProgress(legs(project.gate(), project.status(), project.decisions()));
+        // A project that outgrew the short path has no decision at the gates that it skipped.
+        Predicate<Gate> skipped = gate -> project.path() == ProjectPath.SHORT
+                ? !ProjectPath.SHORT.has(gate)
+                : project.earlierGates() == null
+                        && gate.compareTo(project.gate()) < 0
+                        && project.decisions().stream().noneMatch(it -> it.gate() == gate);
+        return new GateProgress(legs(project.gate(), project.status(), project.decisions(), skipped));
     }
 
-    static List<GateStep> legs(Gate now, ProjectStatus status, List<ProjectView.Decision> decisions) {
+    static List<GateStep> legs(
+            Gate now, ProjectStatus status, List<ProjectView.Decision> decisions, Predicate<Gate> skipped) {
         return Arrays.stream(Gate.values())
                 .map(gate -> leg(
                         gate,
-                        place(gate, now, status),
+                        skipped.test(gate) ? Place.SKIPPED : place(gate, now, status),
                         status,
                         decisions.stream().filter(it -> it.gate() == gate).toList()))
                 .toList();
@@ -50,7 +68,7 @@ public record GateProgress(List<GateStep> legs) {
         String shown = switch (place) {
             case PASSED -> GateOutcome.GO.name();
             case HERE -> status.name();
-            case AHEAD -> "PENDING";
+            case AHEAD, SKIPPED -> "PENDING";
         };
         return new GateStep(gate, place, shown, here.isEmpty() ? null : here.getLast(), here.size());
     }

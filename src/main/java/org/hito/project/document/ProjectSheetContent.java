@@ -6,6 +6,7 @@ import org.hito.project.assessment.GateBasisReader;
 import org.hito.project.assessment.GateWarning;
 import org.hito.project.register.Project;
 import org.hito.project.register.ProjectSheet;
+import org.hito.workflow.task.answer.FormEntries;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -13,24 +14,28 @@ import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Builds and parses the JSON of a project sheet, the frozen description of a project that a council receives. It holds
- * the project's view, its gate warnings and its evidence files with their hashes.
+ * the project's view, its gate warnings, its risks and its evidence files with their hashes.
  */
 @Component
 public class ProjectSheetContent {
 
     private static final String DOCUMENTS = "documents";
+    private static final String RISKS = "risks";
     private static final String WARNINGS = "warnings";
 
     private final ReadProject read;
     private final ProjectFiles files;
     private final GateBasisReader bases;
     private final JsonMapper json;
+    private final FormEntries entries;
 
-    ProjectSheetContent(ReadProject read, ProjectFiles files, GateBasisReader bases, JsonMapper json) {
+    ProjectSheetContent(
+            ReadProject read, ProjectFiles files, GateBasisReader bases, JsonMapper json, FormEntries entries) {
         this.read = read;
         this.files = files;
         this.bases = bases;
         this.json = json;
+        this.entries = entries;
     }
 
     /** The content of a new sheet. */
@@ -48,6 +53,10 @@ public class ProjectSheetContent {
                                 it.document().sha256()))
                         .toList()));
         content.set(WARNINGS, json.valueToTree(bases.of(project).warnings()));
+        entries.newestAbout(project.id().toString(), "formulate-project")
+                .map(it -> it.data().path(RISKS))
+                .filter(it -> !it.isEmpty())
+                .ifPresent(it -> content.set(RISKS, it));
         return content;
     }
 

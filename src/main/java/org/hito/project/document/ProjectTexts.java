@@ -23,7 +23,11 @@ public class ProjectTexts {
     }
 
     List<String> unmet(Assessment found) {
-        return found.unmet().stream().map(it -> text("project.must." + it)).toList();
+        return unmet(found.unmet());
+    }
+
+    public List<String> unmet(List<String> criteria) {
+        return criteria.stream().map(it -> text("project.must." + it)).toList();
     }
 
     List<ProjectView.Criterion> criteria(Assessment found) {

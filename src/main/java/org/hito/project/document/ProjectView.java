@@ -24,6 +24,7 @@ import org.hito.project.register.GateRule;
 import org.hito.project.register.Intervention;
 import org.hito.project.register.Partner;
 import org.hito.project.register.ProjectKind;
+import org.hito.project.register.ProjectPath;
 import org.hito.project.register.ProjectStage;
 import org.hito.project.register.ProjectStatus;
 import org.hito.project.register.ProjectSummary.Money;
@@ -36,13 +37,15 @@ import org.jspecify.annotations.Nullable;
  * A project as pages and the REST API show it, with text in the user's language.
  *
  * @param initiative the initiative's id
+ * @param path null on sheets of earlier releases
+ * @param intervention null if the project began as a small one
  * @param director the display name of the initiative's director
  * @param directorUsername the director's username
  * @param objective the project's objective, once it is formulated
  * @param findings the findings of the screening
  * @param lessons present once the results are reported
  * @param unmet the unmet mandatory criteria at the current or last gate
- * @param score 0 to 100, or null before the first gate was reached
+ * @param score 0 to 100, or null before the first gate was reached and on the short path
  * @param frozen whether spending is blocked, even of released money
  * @param frozenBy HELD, KILLED, CLOSED or STOPPED (a condition of its approval lapsed); null if it is not frozen
  * @param stops the lapsed conditions of its approval that freeze its money
@@ -61,6 +64,7 @@ public record ProjectView(
         UUID initiative,
         String initiativeName,
         ProjectKind kind,
+        @Nullable ProjectPath path,
         ProjectStage stage,
         Gate gate,
         ProjectStatus status,
@@ -79,7 +83,7 @@ public record ProjectView(
         @Nullable Group group,
         String summary,
         String targetPublic,
-        Intervention intervention,
+        @Nullable Intervention intervention,
         String bottleneck,
         @Nullable String objective,
         @Nullable String findings,
@@ -198,6 +202,7 @@ public record ProjectView(
      * @param rule the rule that made that person the decider; null in older decisions
      * @param ownWork whether that person had proposed or formulated the project; null if not
      * @param made that person's earlier work on the project; null on older sheets
+     * @param rework whether a return only asks to correct the stage that has just ended; null on older sheets
      */
     public record Decision(
             Gate gate,
@@ -210,5 +215,12 @@ public record ProjectView(
             @Nullable List<AuthorRole> made,
             @Nullable UUID item,
             BigDecimal released,
-            Instant at) {}
+            Instant at,
+            @Nullable Boolean rework) {
+
+        /** The message key of the outcome. */
+        public String label() {
+            return decision.key(Boolean.TRUE.equals(rework));
+        }
+    }
 }

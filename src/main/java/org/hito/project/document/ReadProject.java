@@ -142,6 +142,7 @@ public class ReadProject {
                 project.initiative(),
                 line.initiativeName(),
                 line.kind(),
+                project.path(),
                 line.stage(),
                 line.gate(),
                 line.status(),
@@ -173,7 +174,7 @@ public class ReadProject {
                 project.idea().bottleneck(),
                 latestAnswer(submitted, "formulate-project", "objective"),
                 latestAnswer(submitted, "screen-project", "findings"),
-                latestAnswer(submitted, "report-results", "lessons"),
+                latestAnswer(submitted, project.path().resultsForm(), "lessons"),
                 found.map(it -> projectTexts.unmet(it)).orElse(List.of()),
                 found.map(Assessment::score).orElse(null),
                 found.map(projectTexts::criteria).orElse(List.of()),
@@ -239,7 +240,8 @@ public class ReadProject {
                 before,
                 it.item(),
                 it.released(),
-                it.at());
+                it.at(),
+                it.rework());
     }
 
     /** Returns the decider's name, with the director's name if the decider was the acting director. */

@@ -1,7 +1,9 @@
 package org.hito.project.gate;
 
+import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import org.hito.audit.AuditEntry;
 import org.hito.audit.AuditLog;
 import org.hito.project.ProjectAuditEvents;
 import org.hito.project.assessment.Assessment;
@@ -55,24 +57,26 @@ public class AssessGate {
     public boolean execute(UUID id, String processDefinitionId) {
         resumeProject.ifHeld(id);
         Project project = projects.get(id);
-        var evaluation =
-                decisions.evaluate(processDefinitionId, GateCriteria.DECISION, GateCriteria.inputs(project.gate()));
         Map<String, String> gateAnswers = answers.of(id);
-        Assessment found = GateCriteria.assess(
-                project.gate(),
-                MandatoryGateCriteria.unmet(project, gateAnswers, funding.hasFirmContribution(project)),
-                gateAnswers,
-                evaluation);
+        List<String> unmet = MandatoryGateCriteria.unmet(project, gateAnswers, funding.hasFirmContribution(project));
+        Assessment found = project.isSmall()
+                ? Assessment.unscored(project.gate(), unmet)
+                : GateCriteria.assess(
+                        project.gate(),
+                        unmet,
+                        gateAnswers,
+                        decisions.evaluate(
+                                processDefinitionId, GateCriteria.DECISION, GateCriteria.inputs(project.gate())));
         Assessments.StoredAssessment storedAssessment = assessments.store(id, found);
-        auditLog.record(ProjectAuditWriter.of(project, ProjectAuditEvents.GATE_ASSESSED)
+        AuditEntry entry = ProjectAuditWriter.of(project, ProjectAuditEvents.GATE_ASSESSED)
                 .with("gate", project.gate().name())
                 .with("met", found.mandatoryCriteriaMet())
                 .with("unmet", found.unmet())
                 .with("score", found.score())
                 .with("rules", found.rules())
                 .with("sha256", storedAssessment.sha256())
-                .with("assessedAt", storedAssessment.at().toString())
-                .reference(found.source()));
+                .with("assessedAt", storedAssessment.at().toString());
+        auditLog.record(project.isSmall() ? entry : entry.reference(found.source()));
         return found.mandatoryCriteriaMet();
     }
 }

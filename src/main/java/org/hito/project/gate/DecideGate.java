@@ -30,6 +30,7 @@ import org.hito.project.register.GateResult;
 import org.hito.project.register.GateRule;
 import org.hito.project.register.Project;
 import org.hito.project.register.ProjectAuditWriter;
+import org.hito.project.register.ProjectPath;
 import org.hito.project.register.ProjectSheets;
 import org.hito.project.register.Projects;
 import org.hito.project.register.ReleaseCondition;
@@ -104,9 +105,14 @@ public class DecideGate {
         this.json = json;
     }
 
-    /** The outcome, the decider and the reason. */
+    /**
+     * The outcome, the decider and the reason.
+     *
+     * @param rework whether a return only asks to correct the stage that has just ended
+     */
     public record Verdict(
             GateOutcome outcome,
+            boolean rework,
             @Nullable LocalDate until,
             String grounds,
             @Nullable UUID person,
@@ -158,9 +164,10 @@ public class DecideGate {
                             item,
                             gateResult.released(),
                             now,
-                            false),
+                            false,
+                            verdict.rework()),
                     basis);
-            return gateResult;
+            return verdict.rework() && project.path().hasStageBefore(gate) ? GateResult.CORRECTION : gateResult;
         });
     }
 
@@ -186,7 +193,8 @@ public class DecideGate {
                             null,
                             BigDecimal.ZERO,
                             now,
-                            beforeGate),
+                            beforeGate,
+                            false),
                     beforeGate ? basis.withoutAssessment() : basis);
             return project;
         });
@@ -208,6 +216,8 @@ public class DecideGate {
                 .with("decidedBy", Objects.toString(decision.decidedBy(), null))
                 .with("item", Objects.toString(decision.item(), null))
                 .with("beforeGate", decision.beforeGate())
+                .with("rework", decision.rework() ? true : null)
+                .with(ProjectPath.VARIABLE, project.isSmall() ? project.path().name() : null)
                 .with("gateFacts", json.convertValue(basis.facts(), Map.class))
                 .with("warnings", basis.storedWarnings())
                 .with("assessmentNumber", basis.assessmentNumber()));
@@ -239,11 +249,11 @@ public class DecideGate {
         return outcome == GateOutcome.KILL || (outcome == GateOutcome.GO && project.gate() == Gate.G4);
     }
 
-    /** Whether the assessment found all mandatory criteria met and, at G2, a firm still contributes. */
+    /** Whether the assessment found all mandatory criteria met and, at the full path's G2, a firm still contributes. */
     private boolean mandatoryCriteriaMet(Project project, GateBasis basis) {
         Assessments.Numbered assessment = basis.assessment();
         return assessment != null
                 && assessment.content().mandatoryCriteriaMet()
-                && (project.gate() != Gate.G2 || funding.hasFirmContribution(project));
+                && (project.gate() != Gate.G2 || project.isSmall() || funding.hasFirmContribution(project));
     }
 }

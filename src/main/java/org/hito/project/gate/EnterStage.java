@@ -33,7 +33,12 @@ public class EnterStage {
     @Transactional(propagation = Propagation.MANDATORY)
     public Work execute(UUID id, @Nullable Gate gate) {
         GateDecision latest = decisions.latest(id).orElse(null);
-        boolean reopened = latest != null && latest.outcome() == GateOutcome.KILL;
+        Project before = projects.get(id);
+        // A small project leaves its gate without a decision when its amount is changed.
+        boolean reopened = latest != null
+                && latest.outcome() == GateOutcome.KILL
+                && latest.gate() == before.gate()
+                && (!before.isSmall() || gate == before.gate());
         if (latest != null && reopened && !latest.beforeGate()) {
             return Work.NONE;
         }
@@ -46,7 +51,7 @@ public class EnterStage {
         return switch (project.gate()) {
             case G0 -> latest == null || (reopened && !project.recycled()) ? Work.NONE : Work.REVISE_IDEA;
             case G1 -> Work.SCREEN_PROJECT;
-            case G2 -> Work.FORMULATE_PROJECT;
+            case G2 -> !project.isSmall() ? Work.FORMULATE_PROJECT : latest == null ? Work.NONE : Work.REVISE_IDEA;
             case G3 -> Work.REPORT_PROGRESS;
             case G4 -> Work.REPORT_RESULTS;
         };

@@ -20,7 +20,9 @@ import org.hito.project.register.AuthorsOfProjects;
 import org.hito.project.register.GateOutcome;
 import org.hito.project.register.Project;
 import org.hito.project.register.ProjectAuditWriter;
+import org.hito.project.register.ProjectModelFeatures;
 import org.hito.project.register.ProjectModels;
+import org.hito.project.register.ProjectSheet;
 import org.hito.project.register.ProjectSheets;
 import org.hito.project.register.Projects;
 import org.hito.project.register.SpendingStop;
@@ -41,6 +43,7 @@ class ProjectMatter implements Recallable {
     private final ProjectSheets sheets;
     private final DecideGate decideGate;
     private final Processes processes;
+    private final ProjectModelFeatures features;
     private final AuditLog auditLog;
     private final AuthorsOfProjects authors;
 
@@ -49,12 +52,14 @@ class ProjectMatter implements Recallable {
             ProjectSheets sheets,
             DecideGate decideGate,
             Processes processes,
+            ProjectModelFeatures features,
             AuditLog auditLog,
             AuthorsOfProjects authors) {
         this.projects = projects;
         this.sheets = sheets;
         this.decideGate = decideGate;
         this.processes = processes;
+        this.features = features;
         this.auditLog = auditLog;
         this.authors = authors;
     }
@@ -67,9 +72,11 @@ class ProjectMatter implements Recallable {
     @Override
     public void decided(RoundClosed event) {
         UUID item = event.item().id();
-        sheets.ofItem(item)
-                .ifPresent(sheet -> decideGate.execute(
-                        sheet.project(), new Verdict(outcome(event.outcome()), null, event.reasons(), null, item)));
+        GateOutcome outcome = outcome(event.outcome());
+        sheets.ofItem(item).map(ProjectSheet::project).ifPresent(project -> {
+            boolean rework = outcome == GateOutcome.RECYCLE && features.allowsCorrection(projects.get(project));
+            decideGate.execute(project, new Verdict(outcome, rework, null, event.reasons(), null, item));
+        });
     }
 
     @Override
@@ -90,7 +97,7 @@ class ProjectMatter implements Recallable {
         });
     }
 
-    /** A return by the council would send the project back to the previous gate. */
+    /** A recall is no decision, so it reopens the form directly. */
     @Override
     public Optional<String> reopenedForm() {
         return Optional.of("formulate-project");

@@ -16,6 +16,7 @@ import org.hito.project.assessment.GateDecisions;
 import org.hito.project.register.Gate;
 import org.hito.project.register.Project;
 import org.hito.project.register.ProjectAuditWriter;
+import org.hito.project.register.ProjectModelFeatures;
 import org.hito.project.register.ProjectModels;
 import org.hito.project.register.ProjectSheets;
 import org.hito.project.register.Projects;
@@ -39,6 +40,8 @@ class ReopenProject implements InputCommand<Project, ReasonRequest, None> {
     private final ProjectSheets sheets;
     private final ReinstateConditions conditions;
     private final Processes processes;
+    private final LeaveShortPath leaveShortPath;
+    private final ProjectModelFeatures features;
     private final AuditLog auditLog;
     private final GateNotifications notifications;
 
@@ -49,6 +52,8 @@ class ReopenProject implements InputCommand<Project, ReasonRequest, None> {
             ProjectSheets sheets,
             ReinstateConditions conditions,
             Processes processes,
+            LeaveShortPath leaveShortPath,
+            ProjectModelFeatures features,
             AuditLog auditLog,
             GateNotifications notifications) {
         this.projects = projects;
@@ -57,6 +62,8 @@ class ReopenProject implements InputCommand<Project, ReasonRequest, None> {
         this.sheets = sheets;
         this.conditions = conditions;
         this.processes = processes;
+        this.leaveShortPath = leaveShortPath;
+        this.features = features;
         this.auditLog = auditLog;
         this.notifications = notifications;
     }
@@ -82,12 +89,16 @@ class ReopenProject implements InputCommand<Project, ReasonRequest, None> {
                 .with("gate", project.gate().name())
                 .with("grounds", grounds));
         notifications.reopened(project);
-        Map<String, Object> facts = Map.of("initiativeId", project.initiative().toString());
+        if (project.isSmall() && !features.hasShortPath()) {
+            project = leaveShortPath.execute(id);
+        }
+        Map<String, Object> facts = ProjectModels.variables(project);
         if (cancellation.beforeGate() && project.gate() == Gate.G0) {
             // A chamber's own review may come before the first stage.
             processes.start(ProjectModels.GATING, id.toString(), facts);
         } else {
-            processes.startAt(ProjectModels.stageOf(project.gate()), ProjectModels.GATING, id.toString(), facts);
+            processes.startAt(
+                    ProjectModels.stageOf(project.path(), project.gate()), ProjectModels.GATING, id.toString(), facts);
         }
         return None.NONE;
     }

@@ -21,7 +21,7 @@ import org.springframework.transaction.annotation.Transactional;
  * Sends a project to the person or council that decides at its gate (the review that ends a stage). At the funding gate G2,
  * the promoter council decides on large ("macro") projects, on projects that it returned or rejected, and on projects whose money was
  * frozen by one of its conditions. The director decides on all others, after consulting the advisory council if the
- * initiative has one with members.
+ * initiative has one with members and the project is not small.
  */
 @Component
 public class RouteToGateDecider {
@@ -78,7 +78,7 @@ public class RouteToGateDecider {
         if (isForCouncil(project)) {
             return new Routing(Decider.COUNCIL, submitProjectToCouncil.execute(project, initiative), null);
         }
-        if (alreadyAdvised(project)) {
+        if (project.isSmall() || alreadyAdvised(project)) {
             return Routing.NOBODY;
         }
         return consultAdvisersOnProject

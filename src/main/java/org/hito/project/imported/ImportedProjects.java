@@ -23,6 +23,7 @@ import org.hito.project.register.Idea;
 import org.hito.project.register.Project;
 import org.hito.project.register.ProjectAuditWriter;
 import org.hito.project.register.ProjectModels;
+import org.hito.project.register.ProjectPath;
 import org.hito.project.register.Projects;
 import org.hito.project.register.Proposal;
 import org.hito.workflow.engine.Processes;
@@ -122,10 +123,10 @@ public class ImportedProjects {
         EarlierGates earlier = project.earlier();
         if (earlier == null || earlier.gate() != Gate.G4) {
             processes.startAt(
-                    ProjectModels.stageOf(project.gate()),
+                    ProjectModels.stageOf(ProjectPath.FULL, project.gate()),
                     ProjectModels.GATING,
                     project.id().toString(),
-                    Map.of("initiativeId", project.initiative().toString()));
+                    ProjectModels.variables(project));
             return;
         }
         Project closed = projects.change(project.id(), it -> {

@@ -203,21 +203,21 @@ class ProjectContributionRules implements FundedProjects {
         return noMoneyToFirms.benefits(locked(of), payee);
     }
 
-    /** From its G2 assessment until it ends, a project must have a contribution from a firm. */
+    /** From its G2 assessment until it ends, a project on the full path must have a contribution from a firm. */
     @Override
     public Permission mayWithdraw(Contribution it) {
         Project project = projects.get(Objects.requireNonNull(it.project()));
         boolean required = project.gate().ordinal() > Gate.G2.ordinal()
                 || assessments
                         .last(project.id())
-                        .filter(last -> last.gate() == Gate.G2 && project.gate() == Gate.G2)
+                        .filter(last -> last.gate() == Gate.G2 && project.gate() == Gate.G2 && last.score() != null)
                         .isPresent();
         boolean last = it.ofFirm()
                 && contributions.ofProject(project.id()).stream()
                         .noneMatch(other -> other.ofFirm() && !other.id().equals(it.id()));
         return Permission.granted()
                 .unless(
-                        project.running() && required && last,
+                        project.running() && !project.isSmall() && required && last,
                         () -> new StateConflict("problem.contribution-of-firm-needed", project.name()));
     }
 

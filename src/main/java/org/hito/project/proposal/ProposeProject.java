@@ -2,6 +2,7 @@ package org.hito.project.proposal;
 
 import java.util.Map;
 import java.util.UUID;
+import java.util.function.Consumer;
 import org.hito.audit.AuditLog;
 import org.hito.platform.CurrentUser;
 import org.hito.platform.problem.StateConflict;
@@ -10,19 +11,21 @@ import org.hito.project.register.Project;
 import org.hito.project.register.ProjectAnswers;
 import org.hito.project.register.ProjectAuditWriter;
 import org.hito.project.register.ProjectModels;
+import org.hito.project.register.ProjectPath;
 import org.hito.project.register.Projects;
 import org.hito.project.register.Proposal;
+import org.hito.project.register.ShortPathLimit;
 import org.hito.project.register.WorkingGroups;
-import org.hito.workflow.engine.DeployedForms.DeployedForm;
 import org.hito.workflow.engine.Processes;
+import org.hito.workflow.task.command.FormInput;
+import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
-import tools.jackson.databind.node.ObjectNode;
 
 /** Creates a project and starts its process, which takes it to the first gate. */
 @Component
-class ProposeProject {
+public class ProposeProject {
 
     private final Projects projects;
     private final WorkingGroups groups;
@@ -30,6 +33,7 @@ class ProposeProject {
     private final Processes processes;
     private final AuditLog auditLog;
     private final CurrentUser currentUser;
+    private final ShortPathLimit limit;
 
     ProposeProject(
             Projects projects,
@@ -37,38 +41,51 @@ class ProposeProject {
             ProjectAnswers answers,
             Processes processes,
             AuditLog auditLog,
-            CurrentUser currentUser) {
+            CurrentUser currentUser,
+            ShortPathLimit limit) {
         this.projects = projects;
         this.groups = groups;
         this.answers = answers;
         this.processes = processes;
         this.auditLog = auditLog;
         this.currentUser = currentUser;
+        this.limit = limit;
     }
 
-    /** @param data the submitted form data, which is stored as a record */
+    /**
+     * @param repeated the earlier project that it repeats, or null
+     * @param beforeStart completes the project before its process starts
+     */
     @Transactional(propagation = Propagation.MANDATORY)
-    Project execute(Proposal proposal, Map<String, String> gateAnswers, DeployedForm form, ObjectNode data) {
+    public Project execute(
+            Proposal proposal,
+            Map<String, String> gateAnswers,
+            @Nullable Project repeated,
+            FormInput input,
+            Consumer<Project> beforeStart) {
         UUID group = proposal.workingGroup();
         if (group != null && !groups.locked(group).open()) {
             throw new StateConflict("problem.group-closed");
         }
         Project project = projects.add(proposal, currentUser.person());
         answers.put(project.id(), gateAnswers);
-        auditLog.record(
-                ProjectAuditWriter.idea(project, ProjectAuditWriter.budgeted(project, ProjectAuditEvents.PROPOSED))
-                        .with("answers", answers.of(project.id()))
-                        .with("reference", project.reference())
-                        .with("kind", project.idea().kind().name())
-                        .with("proposedAt", project.proposedAt().toString())
-                        .with("workingGroup", group == null ? null : group.toString())
-                        .with("data", data)
-                        .reference(form.reference()));
-        String key = project.id().toString();
-        processes.start(
-                ProjectModels.GATING,
-                key,
-                Map.of("initiativeId", project.initiative().toString()));
+        if (repeated != null) {
+            answers.put(
+                    project.id(), Map.of(ProjectAnswers.REPEATS, repeated.id().toString()));
+        }
+        auditLog.record(ProjectAuditWriter.idea(
+                        project, ProjectAuditWriter.budgeted(project, ProjectAuditEvents.PROPOSED))
+                .with("answers", answers.of(project.id()))
+                .with("reference", project.reference())
+                .with("kind", project.idea().kind().name())
+                .with("proposedAt", project.proposedAt().toString())
+                .with("workingGroup", group == null ? null : group.toString())
+                .with(ProjectPath.VARIABLE, project.isSmall() ? project.path().name() : null)
+                .with("shortPathLimit", project.isSmall() ? limit.amount() : null)
+                .with("data", input.data())
+                .reference(input.form().reference()));
+        beforeStart.accept(project);
+        processes.start(ProjectModels.GATING, project.id().toString(), ProjectModels.variables(project));
         return projects.get(project.id());
     }
 }

@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hito.project.register.BudgetPart.Purpose;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A project's budget: an ordered list of amounts that are released for spending stage by stage. A released amount never
@@ -44,12 +45,20 @@ public record Budget(List<BudgetPart> parts) {
                 .filter(it -> it.purpose() == purpose && !(purpose == Purpose.EXECUTION && it.released())));
     }
 
+    /** All that was planned for a purpose, released or not. */
+    public BigDecimal total(Purpose purpose) {
+        return sum(parts.stream().filter(it -> it.purpose() == purpose));
+    }
+
     /** Creates the budget parts from the estimates in a project idea. */
     public static List<BudgetPart> estimated(
-            BigDecimal screening, BigDecimal formulation, BigDecimal execution, BigDecimal closing) {
+            @Nullable BigDecimal screening,
+            @Nullable BigDecimal formulation,
+            BigDecimal execution,
+            BigDecimal closing) {
         return List.of(
-                BudgetPart.planned(Purpose.SCREENING, null, screening),
-                BudgetPart.planned(Purpose.FORMULATION, null, formulation),
+                BudgetPart.planned(Purpose.SCREENING, null, Objects.requireNonNullElse(screening, BigDecimal.ZERO)),
+                BudgetPart.planned(Purpose.FORMULATION, null, Objects.requireNonNullElse(formulation, BigDecimal.ZERO)),
                 BudgetPart.planned(Purpose.EXECUTION, null, execution),
                 BudgetPart.planned(Purpose.CLOSING, null, closing));
     }

@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hito.council.body.Bodies;
@@ -64,11 +65,29 @@ public class GateDeciders {
 
     /** @param seats returns a body's current or proposed seats */
     public Decider of(Project project, Function<UUID, List<Seat>> seats) {
-        Initiative initiative = initiatives.get(project.initiative());
+        return of(
+                initiatives.get(project.initiative()),
+                () -> projectAuthorship.of(project).keySet(),
+                seats);
+    }
+
+    /** Who would decide a project that this person proposes now. */
+    public Decider ofProposalBy(UUID person, Initiative initiative) {
+        return of(initiative, () -> Set.of(person), bodies::seats);
+    }
+
+    /** Who would decide the project after this person has revised it. */
+    public Decider ofRevisionBy(UUID person, Project project) {
+        Set<UUID> authors = new HashSet<>(projectAuthorship.of(project).keySet());
+        authors.add(person);
+        return of(initiatives.get(project.initiative()), () -> authors, bodies::seats);
+    }
+
+    private Decider of(Initiative initiative, Supplier<Set<UUID>> authors, Function<UUID, List<Seat>> seats) {
         if (!separationOfDuties.isEnabled()) {
             return director(GateRule.DIRECTOR, initiative);
         }
-        Set<UUID> had = new HashSet<>(projectAuthorship.of(project).keySet());
+        Set<UUID> had = new HashSet<>(authors.get());
         if (Collections.disjoint(had, initiative.directors())) {
             return director(GateRule.DIRECTOR, initiative);
         }

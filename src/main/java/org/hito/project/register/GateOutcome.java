@@ -5,5 +5,10 @@ public enum GateOutcome {
     GO,
     HOLD,
     RECYCLE,
-    KILL
+    KILL;
+
+    /** The key of its label. */
+    public String key(boolean rework) {
+        return "GateOutcome." + (rework ? "REWORK" : name());
+    }
 }

@@ -1,9 +1,12 @@
 package org.hito.project.register;
 
+import org.jspecify.annotations.Nullable;
+
 /**
  * The basic description of a project.
  *
  * @param targetPublic the firms that it reaches
+ * @param intervention null if the project began as a small one
  * @param bottleneck the firms' need that it addresses
  */
 public record Idea(
@@ -11,10 +14,11 @@ public record Idea(
         ProjectKind kind,
         String summary,
         String targetPublic,
-        Intervention intervention,
+        @Nullable Intervention intervention,
         String bottleneck) {
 
-    public Idea revised(String newSummary, String newTarget, Intervention newIntervention, String newBottleneck) {
+    public Idea revised(
+            String newSummary, String newTarget, @Nullable Intervention newIntervention, String newBottleneck) {
         return new Idea(name, kind, newSummary, newTarget, newIntervention, newBottleneck);
     }
 }

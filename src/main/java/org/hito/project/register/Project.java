@@ -118,7 +118,7 @@ public class Project {
                 proposal.idea(),
                 proposer,
                 at,
-                ProjectState.BEGINNING,
+                ProjectState.beginning(proposal.path()),
                 null,
                 proposal.parts(),
                 proposal.results(),
@@ -148,7 +148,7 @@ public class Project {
                 proposal.idea(),
                 importer,
                 begun,
-                ProjectState.BEGINNING.at(gate),
+                ProjectState.beginning(ProjectPath.FULL).at(gate),
                 earlier,
                 proposal.parts(),
                 proposal.results(),
@@ -167,9 +167,9 @@ public class Project {
         course = course.closed(at);
     }
 
-    /** Replaces the idea after a gate sent it back. */
+    /** Replaces the idea after a gate sent it back, or to change the amount of a small project. */
     public void revise(Idea revised, List<ExpectedResult> promised, List<BudgetPart> planned) {
-        course.mustBeBefore(Gate.G0);
+        course.mustBeBefore(path().first());
         idea = revised;
         results = List.copyOf(promised);
         parts = budget().planned(planned).parts();
@@ -191,7 +191,7 @@ public class Project {
     /** @param told the progress of each reported deliverable, in order */
     public void progress(List<Progress> told) {
         course.mustBeBefore(Gate.G3);
-        boolean all = deliverables.stream().noneMatch(Deliverable::open);
+        boolean all = reportsOnAll();
         Iterator<Progress> next = told.iterator();
         List<Deliverable> after = deliverables.stream()
                 .map(it -> (all || it.open()) && next.hasNext() ? it.withProgress(next.next()) : it)
@@ -199,10 +199,15 @@ public class Project {
         deliverables = List.copyOf(after);
     }
 
-    /** Returns the deliverables that a progress report covers: the open ones, or all if none is open. */
+    /** Returns the deliverables that a progress report covers: the open ones, or all if none is open or the report was returned. */
     public List<Deliverable> reported() {
-        List<Deliverable> open = deliverables.stream().filter(Deliverable::open).toList();
-        return open.isEmpty() ? deliverables : open;
+        return reportsOnAll()
+                ? deliverables
+                : deliverables.stream().filter(Deliverable::open).toList();
+    }
+
+    private boolean reportsOnAll() {
+        return recycled() || deliverables.stream().noneMatch(Deliverable::open);
     }
 
     /** @param told the measured value of each promised result, in order */
@@ -213,6 +218,12 @@ public class Project {
             after.set(i, after.get(i).with(told.get(i)));
         }
         results = List.copyOf(after);
+        if (isSmall()) {
+            // Its one deliverable is the project itself, and it has no progress report.
+            Progress done = new Progress(Deliverable.Status.DONE, 100, null);
+            deliverables =
+                    deliverables.stream().map(it -> it.withProgress(done)).toList();
+        }
     }
 
     /** @param mustMet whether all mandatory criteria are met; otherwise the project cannot pass */
@@ -268,9 +279,9 @@ public class Project {
      */
     void enter(@Nullable Gate chosen, boolean approved) {
         course.mustBe(ProjectStatus.ACTIVE);
-        Gate furthest = approved && !needsAnotherCycle() ? gate().after() : gate();
+        Gate furthest = approved && !needsAnotherCycle() ? path().after(gate()) : gate();
         Gate next = Objects.requireNonNullElse(chosen, recycled() ? gate().before() : furthest);
-        if (next.compareTo(furthest) > 0) {
+        if (next.compareTo(furthest) > 0 || !path().has(next)) {
             throw new ModelFailure.WrongOrder("The model leads to gate " + next + " before " + furthest + " is passed");
         }
         course = course.at(next);
@@ -280,6 +291,11 @@ public class Project {
         Optional<BudgetPart> next = budget().next(purpose);
         next.ifPresent(part -> parts = budget().releasing(part, at).parts());
         return next.map(BudgetPart::amount).orElse(BigDecimal.ZERO);
+    }
+
+    /** Puts a small project on the full path. What it has been released stays. */
+    public void leaveShortPath() {
+        course = course.onFullPath();
     }
 
     /** Returns a cancelled project to its gate. The budget does not change. */
@@ -378,6 +394,14 @@ public class Project {
 
     public Instant proposedAt() {
         return proposedAt;
+    }
+
+    public ProjectPath path() {
+        return course.path();
+    }
+
+    public boolean isSmall() {
+        return path() == ProjectPath.SHORT;
     }
 
     public Gate gate() {

@@ -294,8 +294,8 @@ public class ProjectAccess {
                 .and(initiative.status().workPermission());
     }
 
-    /** The team and the project's working group may correct or annul it while the initiative is active. */
-    Permission permissionToCorrect(Project project) {
+    /** The team and the project's working group may change, correct or annul it while the initiative is active. */
+    public Permission permissionToCorrect(Project project) {
         return Permission.granted()
                 .unless(
                         !inTeam(project.initiative()) && !inGroup(project),

@@ -12,6 +12,9 @@ import org.springframework.transaction.annotation.Transactional;
 @Component
 public class ProjectAnswers {
 
+    /** The key of the id of the earlier project that a proposal repeats. */
+    public static final String REPEATS = "repeats";
+
     private final JdbcClient jdbc;
 
     ProjectAnswers(JdbcClient jdbc) {

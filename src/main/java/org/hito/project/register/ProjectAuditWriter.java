@@ -93,7 +93,7 @@ public final class ProjectAuditWriter {
         Idea idea = project.idea();
         return entry.with("summary", idea.summary())
                 .with("targetPublic", idea.targetPublic())
-                .with("intervention", idea.intervention().name())
+                .with("intervention", Objects.toString(idea.intervention(), null))
                 .with("bottleneck", idea.bottleneck());
     }
 

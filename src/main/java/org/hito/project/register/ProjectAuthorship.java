@@ -22,8 +22,10 @@ public class ProjectAuthorship {
     public Map<UUID, Map<AuthorRole, Instant>> of(Project project) {
         Map<UUID, Map<AuthorRole, Instant>> makers = new HashMap<>();
         add(makers, AuthorRole.PROPOSED, Map.of(project.proposer(), project.proposedAt()));
-        for (AuthorRole authorRole : new AuthorRole[] {AuthorRole.REVISED, AuthorRole.FORMULATED}) {
-            add(makers, authorRole, entries.authors(project.id().toString(), authorRole.form()));
+        for (AuthorRole role : AuthorRole.values()) {
+            role.forms()
+                    .forEach(form ->
+                            add(makers, role, entries.authors(project.id().toString(), form)));
         }
         return makers;
     }

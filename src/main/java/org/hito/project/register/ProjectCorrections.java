@@ -43,7 +43,7 @@ class ProjectCorrections {
 
     /** Gates that an imported project has passed elsewhere count too. */
     private static void requireUndecided(Project project, DecidedProjects decided) {
-        if (project.gate() != Gate.G0 || !project.running() || decided.contains(project.id())) {
+        if (project.gate() != project.path().first() || !project.running() || decided.contains(project.id())) {
             throw new DependentRecords(
                     project.running() ? "problem.project-decided" : "problem.project-ended-kept", List.of());
         }

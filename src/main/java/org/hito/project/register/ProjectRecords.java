@@ -257,6 +257,8 @@ class ProjectRecords implements RecordDeclaration {
                                 ProjectAuditEvents.ENDED_WITH_INITIATIVE,
                                 ProjectAuditEvents.FORMULATED,
                                 ProjectAuditEvents.HANDED_OVER,
+                                ProjectAuditEvents.AMOUNT_REOPENED,
+                                ProjectAuditEvents.LEFT_SHORT_PATH,
                                 ProjectAuditEvents.IDEA_REVISED,
                                 ProjectAuditEvents.MONEY_FREED,
                                 ProjectAuditEvents.MONEY_STOPPED,
@@ -274,7 +276,7 @@ class ProjectRecords implements RecordDeclaration {
                                 ProjectAuditEvents.TAKEN_UP)
                         .amendable("project", ProjectAuditEvents.CORRECTED, ProjectAuditEvents.ANNULLED)
                         .with(projectEvents())
-                        .processes(READERS, "project-gating", "project-stage")
+                        .processes(READERS, ProjectModels.GATING, ProjectModels.STAGE, ProjectModels.SHORT_STAGE)
                         .ownedBy("initiative")
                         .page("/projects/{id}")
                         .listedOn("/initiatives/{id}/projects")
@@ -345,6 +347,7 @@ class ProjectRecords implements RecordDeclaration {
                                         "decidedAt",
                                         "decidedBy",
                                         "gateRule",
+                                        "rework",
                                         "beforeGate",
                                         "gateFacts",
                                         "warnings",
@@ -354,7 +357,7 @@ class ProjectRecords implements RecordDeclaration {
                                 of("""
                                         SELECT d.project, d.gate, d.outcome AS decision, d.released, d.grounds, d.held_until AS until, d.item,
                                           d.at AS "decidedAt", d.decided_by AS "decidedBy", d.rule AS "gateRule",
-                                          d.before_gate AS "beforeGate", p.initiative,
+                                          d.before_gate AS "beforeGate", nullif(d.rework, false) AS rework, p.initiative,
                                           d.facts AS "gateFacts:json", to_jsonb(d.warnings) AS "warnings:json", d.assessment AS "assessmentNumber",
                                           d.number
                                         FROM project_decision d JOIN project p ON p.id = d.project ORDER BY d.project, d.number
@@ -471,6 +474,17 @@ class ProjectRecords implements RecordDeclaration {
                         List.of("reference", "kind"),
                         COPY,
                         of("SELECT id AS project, initiative, reference, kind FROM project")),
+                new Comparison(
+                        PROJECT,
+                        Set.of(
+                                ProjectAuditEvents.PROPOSED,
+                                ProjectAuditEvents.IMPORTED,
+                                ProjectAuditEvents.LEFT_SHORT_PATH),
+                        List.of(PROJECT),
+                        List.of(ProjectPath.VARIABLE),
+                        COPY,
+                        of("SELECT id AS project, initiative, nullif(path, 'FULL') AS \"projectPath\" FROM project"),
+                        (event, path) -> ProjectPath.SHORT.name().equals(path) ? path : Comparison.NOTHING),
                 new Comparison(PROJECT, BEGUN, List.of(PROJECT), List.of(AUTHOR, "proposedAt", GROUP), COPY, of("""
                                         SELECT id AS project, initiative, proposer AS actor, proposed_at AS "proposedAt", working_group AS "workingGroup"
                                         FROM project

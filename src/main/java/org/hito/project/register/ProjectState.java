@@ -13,13 +13,16 @@ import org.jspecify.annotations.Nullable;
  * @param recycled whether a gate sent it back to this stage
  */
 record ProjectState(
+        ProjectPath path,
         Gate gate,
         ProjectStatus status,
         boolean recycled,
         @Nullable LocalDate heldUntil,
         @Nullable Instant endedAt) {
 
-    static final ProjectState BEGINNING = new ProjectState(Gate.G0, ProjectStatus.ACTIVE, false, null, null);
+    static ProjectState beginning(ProjectPath path) {
+        return new ProjectState(path, path.first(), ProjectStatus.ACTIVE, false, null, null);
+    }
 
     void mustBeBefore(Gate expected) {
         mustBe(ProjectStatus.ACTIVE);
@@ -45,43 +48,47 @@ record ProjectState(
     }
 
     ProjectState passed() {
-        return new ProjectState(gate, status, false, heldUntil, endedAt);
+        return new ProjectState(path, gate, status, false, heldUntil, endedAt);
     }
 
     ProjectState sentBack() {
-        return new ProjectState(gate, status, true, heldUntil, endedAt);
+        return new ProjectState(path, gate, status, true, heldUntil, endedAt);
+    }
+
+    ProjectState onFullPath() {
+        return new ProjectState(ProjectPath.FULL, gate, status, recycled, heldUntil, endedAt);
     }
 
     ProjectState at(Gate next) {
-        return new ProjectState(next, status, recycled, heldUntil, endedAt);
+        return new ProjectState(path, next, status, recycled, heldUntil, endedAt);
     }
 
     ProjectState held(@Nullable LocalDate until) {
-        return new ProjectState(gate, ProjectStatus.HELD, recycled, until, endedAt);
+        return new ProjectState(path, gate, ProjectStatus.HELD, recycled, until, endedAt);
     }
 
     ProjectState resumed() {
         mustBe(ProjectStatus.HELD);
-        return new ProjectState(gate, ProjectStatus.ACTIVE, recycled, null, endedAt);
+        return new ProjectState(path, gate, ProjectStatus.ACTIVE, recycled, null, endedAt);
     }
 
     /** Puts the project on hold, without an end date, while its council has adjourned the vote; or ends that hold. */
     ProjectState adjourned(boolean held) {
         ProjectStatus next = held ? ProjectStatus.HELD : ProjectStatus.ACTIVE;
-        return running() ? new ProjectState(gate, next, recycled, heldUntil, endedAt) : this;
+        return running() ? new ProjectState(path, gate, next, recycled, heldUntil, endedAt) : this;
     }
 
     ProjectState closed(Instant at) {
-        return new ProjectState(gate, ProjectStatus.CLOSED, false, null, at);
+        return new ProjectState(path, gate, ProjectStatus.CLOSED, false, null, at);
     }
 
     ProjectState killed(Instant at) {
-        return new ProjectState(gate, ProjectStatus.KILLED, recycled, null, at);
+        return new ProjectState(path, gate, ProjectStatus.KILLED, recycled, null, at);
     }
 
     ProjectState reopened() {
         mustBe(ProjectStatus.KILLED);
-        return new ProjectState(gate, ProjectStatus.ACTIVE, recycled, null, null);
+        return new ProjectState(path, gate, ProjectStatus.ACTIVE, recycled, null, null);
     }
 
     boolean running() {

@@ -10,4 +10,15 @@ public record Proposal(
         @Nullable UUID workingGroup,
         Idea idea,
         List<ExpectedResult> results,
-        List<BudgetPart> parts) {}
+        List<BudgetPart> parts,
+        ProjectPath path) {
+
+    public Proposal(
+            UUID initiative,
+            @Nullable UUID workingGroup,
+            Idea idea,
+            List<ExpectedResult> results,
+            List<BudgetPart> parts) {
+        this(initiative, workingGroup, idea, results, parts, ProjectPath.FULL);
+    }
+}

@@ -7,7 +7,10 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import org.hito.audit.AuditEntry;
 import org.hito.audit.AuditLog;
+import org.hito.platform.problem.PlausibilityWarnings;
 import org.hito.project.ProjectAuditEvents;
+import org.hito.project.assessment.MandatoryGateCriteria;
+import org.hito.project.document.ProjectTexts;
 import org.hito.project.money.ProjectFunding;
 import org.hito.project.register.BudgetPart;
 import org.hito.project.register.Deliverable;
@@ -15,6 +18,7 @@ import org.hito.project.register.Deliverable.Progress;
 import org.hito.project.register.ExpectedResult;
 import org.hito.project.register.ExpectedResult.Measured;
 import org.hito.project.register.Formulation;
+import org.hito.project.register.Gate;
 import org.hito.project.register.Idea;
 import org.hito.project.register.Project;
 import org.hito.project.register.ProjectAnswers;
@@ -35,12 +39,22 @@ public class WorkOnProject {
     private final ProjectAnswers answers;
     private final ProjectFunding funding;
     private final AuditLog auditLog;
+    private final ProjectTexts texts;
+    private final PlausibilityWarnings warnings;
 
-    WorkOnProject(Projects projects, ProjectAnswers answers, ProjectFunding funding, AuditLog auditLog) {
+    WorkOnProject(
+            Projects projects,
+            ProjectAnswers answers,
+            ProjectFunding funding,
+            AuditLog auditLog,
+            ProjectTexts texts,
+            PlausibilityWarnings warnings) {
         this.projects = projects;
         this.answers = answers;
         this.funding = funding;
         this.auditLog = auditLog;
+        this.texts = texts;
+        this.warnings = warnings;
     }
 
     @Transactional(propagation = Propagation.MANDATORY)
@@ -60,6 +74,7 @@ public class WorkOnProject {
         auditLog.record(changed(id, ProjectAuditEvents.FORMULATED, it -> it.formulate(settled, formerNames))
                 .with("promised", ProjectAuditWriter.promises(settled.contributions())));
         funding.register(projects.get(id), settled.applications());
+        warnOfUnmet(id);
     }
 
     @Transactional(propagation = Propagation.MANDATORY)
@@ -80,6 +95,15 @@ public class WorkOnProject {
 
     private void done(UUID id, String event, Consumer<Project> change) {
         auditLog.record(changed(id, event, change));
+        warnOfUnmet(id);
+    }
+
+    /** The page asks before it sends work that its gate will refuse. */
+    private void warnOfUnmet(UUID id) {
+        Project project = projects.get(id);
+        texts.unmet(MandatoryGateCriteria.unmet(
+                        project, answers.of(id), project.gate() != Gate.G2 || funding.hasFirmContribution(project)))
+                .forEach(it -> warnings.raise("GATE_REQUIREMENT_UNMET", it));
     }
 
     private AuditEntry changed(UUID id, String event, Consumer<Project> change) {

@@ -199,6 +199,11 @@ class CamundaModels implements Models {
     }
 
     @Override
+    public boolean hasFlow(String processDefinitionId, String flowId) {
+        return element(model(processDefinitionId), flowId).isPresent();
+    }
+
+    @Override
     public Optional<String> latestId(String process) {
         return Optional.ofNullable(latest().get(process));
     }

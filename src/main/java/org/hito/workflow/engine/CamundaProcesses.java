@@ -255,10 +255,22 @@ class CamundaProcesses implements Processes {
         return below;
     }
 
+    @Override
+    public Optional<String> runningDefinition(String process, String businessKey) {
+        return running("d.id_", process, businessKey);
+    }
+
     private Optional<String> runningInstance(String process, String businessKey) {
+        return running("e.id_", process, businessKey);
+    }
+
+    private Optional<String> running(String column, String process, String businessKey) {
         return jdbc.sql("""
-                        SELECT e.id_ FROM act_ru_execution e JOIN act_re_procdef d ON d.id_ = e.proc_def_id_
+                SELECT %s FROM act_ru_execution e JOIN act_re_procdef d ON d.id_ = e.proc_def_id_
                         WHERE e.business_key_ = ? AND d.key_ = ? AND e.parent_id_ IS NULL
-                        """).params(businessKey, process).query(String.class).optional();
+                        """.formatted(column))
+                .params(businessKey, process)
+                .query(String.class)
+                .optional();
     }
 }

@@ -85,6 +85,8 @@ public interface Models {
 
     boolean hasElement(String processDefinitionId, String elementId);
 
+    boolean hasFlow(String processDefinitionId, String flowId);
+
     /** The id of the definition that a new instance would follow. */
     Optional<String> latestId(String process);
 

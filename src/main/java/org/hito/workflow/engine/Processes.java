@@ -35,6 +35,9 @@ public interface Processes {
     /** Cancels what waits at one element of a process instance, and continues before another. */
     void moveToken(String instance, String from, String to);
 
+    /** The id of the definition that the running instance with this business key follows. */
+    Optional<String> runningDefinition(String process, String businessKey);
+
     /** Completes a user task; {@link org.hito.platform.problem.StateConflict} if it is gone. */
     void completeTask(String task, Map<String, Object> facts);
 

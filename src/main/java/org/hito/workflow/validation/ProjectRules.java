@@ -17,6 +17,7 @@ final class ProjectRules {
     static final String GATING = "project-gating";
 
     private static final String STAGE = "project-stage";
+    private static final String SHORT_STAGE = "project-short-stage";
     private static final String GATE = "project-gate";
     private static final List<String> GATES = List.of("G0", "G1", "G2", "G3", "G4");
 
@@ -32,12 +33,15 @@ final class ProjectRules {
         this.index = index;
     }
 
-    List<ModelFault> faults(String process, Set<Succession> successions) {
+    /** @param standard the successions of Hito's own model */
+    List<ModelFault> faults(String process, Set<Succession> successions, Set<Succession> standard) {
         if (process.equals(GATING)) {
             List<ModelFault> stages =
                     index.nodes().stream().flatMap(it -> stageFault(it.id())).toList();
             return stages.isEmpty()
-                    ? successions.stream().flatMap(this::orderFault).toList()
+                    ? successions.stream()
+                            .flatMap(it -> isOnShortPath(it) ? shortPathFault(it, standard) : orderFault(it))
+                            .toList()
                     : stages;
         }
         Set<String> decisions = DECISIONS.get(process);
@@ -59,6 +63,21 @@ final class ProjectRules {
         }
         boolean extra = called.equals(GATE) || called.equals(STAGE) && !GATES.contains(gate(id));
         return extra ? Stream.of(ModelFault.error(file, id, "gate-extra")) : Stream.empty();
+    }
+
+    private boolean isOnShortPath(Succession succession) {
+        return Stream.of(succession.previous().step(), succession.next()).anyMatch(it -> isOfShortPath(index, it));
+    }
+
+    /** A model may lack all these steps. */
+    static boolean isOfShortPath(FlowIndex index, String id) {
+        return Set.of(SHORT_STAGE, "project.amount-reopened").contains(index.behaviour(id));
+    }
+
+    /** Only a small project may skip gates, and only as the standard model does. */
+    private Stream<ModelFault> shortPathFault(Succession succession, Set<Succession> standard) {
+        String step = succession.previous().step();
+        return require(standard.contains(succession), step.isEmpty() ? succession.next() : step, "gate-short-path");
     }
 
     private Stream<ModelFault> orderFault(Succession succession) {

@@ -28,6 +28,7 @@ import org.hito.workflow.validation.FlowIndex.Node;
  */
 final class SimulatedVariables {
 
+    private static final String REWORK = "REWORK";
     private static final BigDecimal SMALL_STEP = new BigDecimal("0.001");
     private static final Set<String> LOOP_VARIABLES =
             Set.of("loopCounter", "nrOfInstances", "nrOfActiveInstances", "nrOfCompletedInstances");
@@ -45,8 +46,15 @@ final class SimulatedVariables {
             reads.put(node.id(), read);
             node.outgoing().forEach(it -> reads.put(it.id(), Expressions.variablesIn(it.condition())));
         }
+        // Hito offers a correction only in a model that draws one.
+        boolean corrects = index.nodes().stream()
+                .flatMap(it -> it.outgoing().stream())
+                .anyMatch(it -> it.condition().contains(REWORK));
         for (Node node : index.nodes()) {
             Map<String, List<Optional<Object>>> set = setByHito(node.element());
+            set.replaceAll((_, values) -> values.stream()
+                    .filter(it -> corrects || !it.equals(Optional.of(REWORK)))
+                    .toList());
             own.setBy(node.id()).forEach(it -> set.put(it.name(), samples(it)));
             sets.put(node.id(), set);
         }

@@ -81,7 +81,10 @@ final class SimulationCheck {
         changed.index().nodes().forEach(it -> structure(changed.index(), it));
         faults.addAll(changed.report().faults());
         faults.addAll(new ProjectRules(file, changed.index())
-                .faults(process, changed.report().successions()));
+                .faults(
+                        process,
+                        changed.report().successions(),
+                        standard.report().successions()));
         faults.addAll(new YearRules(file, changed.index())
                 .faults(process, changed.report().successions()));
         if (!faults.isEmpty()) {
@@ -184,8 +187,11 @@ final class SimulationCheck {
     }
 
     private void standardSteps(Run changed, Run standard) {
+        boolean hasShortPath =
+                changed.steps().keySet().stream().anyMatch(it -> ProjectRules.isOfShortPath(changed.index(), it));
         standard.steps().forEach((id, settings) -> {
-            if (!settings.equals(changed.steps().get(id))) {
+            boolean leftOut = !hasShortPath && ProjectRules.isOfShortPath(standard.index(), id);
+            if (!leftOut && !settings.equals(changed.steps().get(id))) {
                 faults.add(ModelFault.warning(file, id, "standard-step-changed", name(standard, id)));
             }
         });

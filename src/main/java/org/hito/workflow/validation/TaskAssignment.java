@@ -63,6 +63,7 @@ public record TaskAssignment(
             "encounter",
             "firm-call",
             "firm-enrolment",
+            "project-short-stage",
             "indicator-measurement",
             "milestone-reopening",
             "page-approval",

@@ -109,6 +109,7 @@ class StepFactsTest {
                 null,
                 List.of(),
                 null,
+                false,
                 false);
     }
 

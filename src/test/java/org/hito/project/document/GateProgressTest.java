@@ -45,11 +45,22 @@ class GateProgressTest {
     }
 
     private static List<GateStep> legs(Gate gate, ProjectStatus status, Decision... decisions) {
-        return GateProgress.legs(gate, status, List.of(decisions));
+        return GateProgress.legs(gate, status, List.of(decisions), _ -> false);
     }
 
     private static Decision decision(Gate gate, GateOutcome outcome) {
         return new Decision(
-                gate, outcome, "Razones", null, "Ana", null, null, List.of(), null, BigDecimal.ZERO, Instant.EPOCH);
+                gate,
+                outcome,
+                "Razones",
+                null,
+                "Ana",
+                null,
+                null,
+                List.of(),
+                null,
+                BigDecimal.ZERO,
+                Instant.EPOCH,
+                false);
     }
 }

@@ -21,7 +21,10 @@ class ProjectAndYearRulesTest {
 
     @ParameterizedTest
     @CsvSource({
-        "project/project-gating, StartEvent_ProjectProposed, CallActivity_Idea, CallActivity_Screening, gate-first",
+        "project/project-gating, Gateway_Path, CallActivity_Idea, CallActivity_Screening, gate-first",
+        "project/project-gating, Gateway_Path, CallActivity_Idea, CallActivity_SmallApproval, gate-short-path",
+        "project/project-gating, Gateway_SmallApprovalOutcome, CallActivity_Formulation, CallActivity_SmallClosing, gate-short-path",
+        "project/project-gating, Gateway_FormulationOutcome, CallActivity_Execution, CallActivity_SmallClosing, gate-short-path",
         "project/project-gating, Gateway_ScreeningOutcome, CallActivity_Formulation, CallActivity_Execution, gate-bypassed",
         "project/project-gating, Gateway_ScreeningOutcome, CallActivity_Formulation, EndEvent_ProjectClosed, gate-bypassed",
         "project/project-gating, Gateway_ScreeningOutcome, CallActivity_Idea, CallActivity_Formulation, gate-bypassed",

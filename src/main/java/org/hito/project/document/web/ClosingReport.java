@@ -41,7 +41,6 @@ class ClosingReport {
     /** A row of the report: a label and value, or a decision and its reason. */
     public record Fact(String name, String value, String note) {}
 
-    private static final String RESULTS = "report-results";
     private static final String CURRENCY = "COP";
 
     private final ReadProject read;
@@ -81,7 +80,8 @@ class ClosingReport {
         }
         Instant closed = Objects.requireNonNull(project.endedAt());
         Locale language = LocaleContextHolder.getLocale();
-        Optional<FormEntry> resultsEntry = entries.newestAbout(id.toString(), RESULTS);
+        Optional<FormEntry> resultsEntry =
+                entries.newestAbout(id.toString(), stored.path().resultsForm());
         Map<String, Object> values = new LinkedHashMap<>();
         values.put("language", language.getLanguage());
         values.put("project", project);
@@ -146,7 +146,7 @@ class ClosingReport {
     private Fact decision(ProjectView.Decision it) {
         String by = it.by() == null ? message("project.by-council") : it.by();
         return new Fact(
-                it.gate() + ": " + message("GateOutcome." + it.decision()),
+                message("Gate." + it.gate()) + ": " + message(it.label()),
                 dateFormatter.day(it.at()) + " · " + by,
                 it.grounds());
     }

@@ -1,12 +1,11 @@
 package org.hito.project.gate.process;
 
 import java.time.LocalDate;
-import org.hito.project.register.GateOutcome;
 import org.jspecify.annotations.Nullable;
 
 /** The form data of the decision at the end of a project stage: continue, pause, send back or cancel. */
 record DecideGateForm(
         @Nullable String findings,
-        GateOutcome decision,
+        GateOption decision,
         @Nullable LocalDate until,
         String grounds) implements GateForm {}

@@ -1,12 +1,11 @@
 package org.hito.project.gate.process;
 
 import java.time.LocalDate;
-import org.hito.project.register.GateOutcome;
 import org.jspecify.annotations.Nullable;
 
 /** The form data of the decision on a project that fails a mandatory criterion at the end of a stage. */
 record DecideUnmetForm(
         @Nullable String findings,
-        GateOutcome decision,
+        GateOption decision,
         @Nullable LocalDate until,
         String grounds) implements GateForm {}

@@ -1,7 +1,6 @@
 package org.hito.project.gate.process;
 
 import java.time.LocalDate;
-import org.hito.project.register.GateOutcome;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -10,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  */
 interface GateForm {
 
-    GateOutcome decision();
+    GateOption decision();
 
     /** Last day of a hold. */
     @Nullable

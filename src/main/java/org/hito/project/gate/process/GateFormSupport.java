@@ -4,6 +4,7 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.hito.form.FieldError;
 import org.hito.form.FormField;
 import org.hito.form.FormOption;
@@ -14,9 +15,11 @@ import org.hito.platform.text.Excerpts;
 import org.hito.project.document.GateFindings;
 import org.hito.project.gate.DecideGate;
 import org.hito.project.gate.DecideGate.Verdict;
+import org.hito.project.register.Gate;
 import org.hito.project.register.GateOutcome;
 import org.hito.project.register.GateResult;
 import org.hito.project.register.Project;
+import org.hito.project.register.ProjectModelFeatures;
 import org.hito.project.register.Projects;
 import org.hito.project.register.process.ProjectKey;
 import org.hito.workflow.task.TaskFacts;
@@ -27,6 +30,7 @@ import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Prefills, validates and submits the two forms that decide on a project at the end of a stage. */
 @Component
@@ -40,6 +44,7 @@ class GateFormSupport {
     private final CurrentUser currentUser;
     private final JsonMapper json;
     private final Projects projects;
+    private final ProjectModelFeatures features;
     private final MessageSource messages;
 
     GateFormSupport(
@@ -49,6 +54,7 @@ class GateFormSupport {
             CurrentUser currentUser,
             JsonMapper json,
             Projects projects,
+            ProjectModelFeatures features,
             MessageSource messages) {
         this.findings = findings;
         this.decideGate = decideGate;
@@ -56,6 +62,7 @@ class GateFormSupport {
         this.currentUser = currentUser;
         this.json = json;
         this.projects = projects;
+        this.features = features;
         this.messages = messages;
     }
 
@@ -64,20 +71,47 @@ class GateFormSupport {
         return FormPrefill.of(json.createObjectNode().put("findings", Excerpts.within(text, LONGEST)));
     }
 
-    /** Names the stage and the money at stake, and labels the option to cancel. Older copies of the form call it "Terminar", which reads as "finish". */
+    /** Offers the returns that the project's model has, and names the stage and the money at stake. Older copies of the form call cancelling "Terminar". */
     FormSchema labelled(TaskFacts task, FormSchema form) {
-        FormOption cancel = new FormOption(GateOutcome.KILL.name(), text("confirm.cancel-project"));
+        Project project = projects.get(ProjectKey.of(task));
         FormField decision = form.field("decision").orElseThrow();
         List<FormOption> options = decision.options().stream()
-                .map(it -> it.value().equals(cancel.value()) ? cancel : it)
+                .flatMap(it -> switch (it.value()) {
+                    case "REWORK" -> Stream.empty();
+                    case "RECYCLE" -> returns(project, it);
+                    case "KILL" -> Stream.of(new FormOption(it.value(), text("confirm.cancel-project")));
+                    default -> Stream.of(it);
+                })
                 .toList();
-        Project project = projects.get(ProjectKey.of(task));
         String stage = text("project.under-review", text("Gate." + project.gate()));
         if (options.stream().anyMatch(it -> it.value().equals(GateOutcome.GO.name()))) {
             stage += " " + text("project.under-review.release", project.nextRelease());
         }
         return form.withChoice(decision.path(), options)
                 .withHelp(decision.path(), (stage + " " + decision.help()).strip());
+    }
+
+    private Stream<FormOption> returns(Project project, FormOption back) {
+        String correct = text("gate.option.REWORK");
+        if (!project.path().hasStageBefore(project.gate())) {
+            return Stream.of(new FormOption(onlyReturn(project).name(), correct));
+        }
+        return features.allowsCorrection(project)
+                ? Stream.of(new FormOption(GateOption.REWORK.name(), correct), back)
+                : Stream.of(back);
+    }
+
+    private static GateOption onlyReturn(Project project) {
+        return project.isSmall() ? GateOption.REWORK : GateOption.RECYCLE;
+    }
+
+    /** Without an earlier stage, both kinds of return are the same, and the form offers one. */
+    ObjectNode withOfferedReturn(TaskFacts task, ObjectNode sent) {
+        Project project = projects.get(ProjectKey.of(task));
+        return sent.path("decision").asString("").matches("REWORK|RECYCLE")
+                        && !project.path().hasStageBefore(project.gate())
+                ? sent.deepCopy().put("decision", onlyReturn(project).name())
+                : sent;
     }
 
     private String text(String key, Object... arguments) {
@@ -110,9 +144,11 @@ class GateFormSupport {
                 .toList();
     }
 
-    Map<String, Object> submit(TaskFacts task, GateOutcome decision, @Nullable LocalDate until, String grounds) {
+    Map<String, Object> submit(TaskFacts task, GateOption decision, @Nullable LocalDate until, String grounds) {
+        Project project = projects.get(ProjectKey.of(task));
+        boolean rework = decision == GateOption.REWORK || (decision == GateOption.RECYCLE && project.gate() == Gate.G0);
         GateResult gateResult = decideGate.execute(
-                ProjectKey.of(task), new Verdict(decision, until, grounds, currentUser.person(), null));
+                project.id(), new Verdict(decision.outcome, rework, until, grounds, currentUser.person(), null));
         return Map.of("gateOutcome", gateResult.fact());
     }
 }

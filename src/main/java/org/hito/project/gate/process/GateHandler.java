@@ -9,6 +9,7 @@ import org.hito.workflow.task.TaskFacts;
 import org.hito.workflow.task.form.Answers;
 import org.hito.workflow.task.form.FormHandler;
 import org.hito.workflow.task.form.FormPrefill;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The base handler of the two forms that decide on a project at the end of a stage. One is used if all mandatory
@@ -37,6 +38,11 @@ abstract class GateHandler<F extends GateForm> implements FormHandler<F> {
     @Override
     public FormPrefill prefill(TaskFacts task) {
         return formSupport.prefill(task);
+    }
+
+    @Override
+    public ObjectNode completed(TaskFacts task, FormSchema form, ObjectNode sent) {
+        return formSupport.withOfferedReturn(task, sent);
     }
 
     @Override

@@ -23,8 +23,6 @@ import org.springframework.stereotype.Component;
 @Component
 class ProjectAside implements TaskAside {
 
-    private static final Set<String> PROCESSES = Set.of(ProjectModels.GATING, ProjectModels.STAGE, ProjectModels.GATE);
-
     private static final Set<String> DECISIONS = Set.of("decide-gate", "decide-unmet");
 
     private final Projects projects;
@@ -54,13 +52,13 @@ class ProjectAside implements TaskAside {
 
     @Override
     public List<Section> sectionsFor(TaskFacts task) {
-        if (!PROCESSES.contains(task.process())) {
+        if (!ProjectModels.ALL.contains(task.process())) {
             return List.of();
         }
         Project project = projects.get(ProjectKey.of(task));
         List<Line> decided = decisions.of(project.id()).stream()
                 .map(it -> new Line(
-                        text("Gate." + it.gate()) + ": " + text("GateOutcome." + it.outcome()),
+                        text("Gate." + it.gate()) + ": " + text(it.outcome().key(it.rework())),
                         projectTexts.grounds(it),
                         null))
                 .toList();

@@ -60,7 +60,7 @@ class ProjectTasks implements TaskScopes {
 
     @Override
     public Set<String> processes() {
-        return Set.of(ProjectModels.GATING, ProjectModels.STAGE, ProjectModels.GATE);
+        return ProjectModels.ALL;
     }
 
     @Override
@@ -91,13 +91,21 @@ class ProjectTasks implements TaskScopes {
 
     /**
      * Returns the task's due date. For a project on hold it is the end of the hold. A progress report is due with the first
-     * open deliverable. Other work is due two weeks after it opened, so that a reminder is sent.
+     * open deliverable. Other work is due two weeks after it opened, or after a small project's last day, so that a reminder is sent.
      */
     private @Nullable Instant due(Project project) {
         if (project.status() == ProjectStatus.HELD) {
             return project.heldUntil() == null ? null : calendar.endOf(project.heldUntil());
         }
         Instant soon = days.endOfWorkingDay(TERM, clock.instant());
+        if (project.isSmall() && project.gate() == Gate.G4) {
+            return project.deliverables().stream()
+                    .filter(Deliverable::open)
+                    .map(it -> days.endOfWorkingDay(TERM, calendar.endOf(it.dueOn())))
+                    .filter(soon::isBefore)
+                    .findFirst()
+                    .orElse(soon);
+        }
         return project.gate() != Gate.G3
                 ? soon
                 : project.deliverables().stream()

@@ -28,9 +28,16 @@ record FormulateProjectForm(
         String fundingSecured,
         String riskControl,
         String sustainability,
+        @Nullable List<RiskRow> risks,
         @Nullable List<String> evidence) {
 
     record DeliverableRow(String deliverable, String owner, LocalDate startsOn, LocalDate dueOn) {}
+
+    record RiskRow(
+            String risk,
+            @Nullable String likelihood,
+            @Nullable String impact,
+            @Nullable String response) {}
 
     record PartRow(String part, BigDecimal amount) {}
 

@@ -14,6 +14,7 @@ import org.hito.form.RowIds;
 import org.hito.organisation.listing.ListedParticipants;
 import org.hito.project.register.Budget;
 import org.hito.project.register.BudgetPart.Purpose;
+import org.hito.project.register.Project;
 import org.hito.project.register.Projects;
 import org.hito.project.register.process.CriteriaAnswers;
 import org.hito.project.register.process.ProjectKey;
@@ -37,25 +38,32 @@ class FormulateProjectHandler implements FormHandler<FormulateProjectForm> {
     private final JsonMapper json;
     private final ListedParticipants participants;
     private final FormEntries entries;
+    private final FormulationSeeds seeds;
 
     FormulateProjectHandler(
             Projects projects,
             WorkOnProject work,
             JsonMapper json,
             ListedParticipants participants,
-            FormEntries entries) {
+            FormEntries entries,
+            FormulationSeeds seeds) {
         this.projects = projects;
         this.work = work;
         this.json = json;
         this.participants = participants;
         this.entries = entries;
+        this.seeds = seeds;
     }
 
     /** Prefills only the unreleased budget parts, because released ones cannot change. */
     @Override
     public FormPrefill prefill(TaskFacts task) {
-        Budget budget = projects.get(ProjectKey.of(task)).budget();
-        ObjectNode data = json.createObjectNode();
+        Project project = projects.get(ProjectKey.of(task));
+        Budget budget = project.budget();
+        ObjectNode data =
+                entries.newestSubmitted(task.businessKey(), task.form()).isEmpty()
+                        ? seeds.of(project)
+                        : json.createObjectNode();
         ArrayNode rows = data.putArray("executionParts");
         budget.parts().stream()
                 .filter(it -> it.purpose() == Purpose.EXECUTION && !it.released())
@@ -115,6 +123,7 @@ class FormulateProjectHandler implements FormHandler<FormulateProjectForm> {
                         "closingAmount",
                         "contributions",
                         "partners",
+                        "risks",
                         "evidence"));
         participants.apply(
                 task,

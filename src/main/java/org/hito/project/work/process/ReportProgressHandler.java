@@ -1,8 +1,11 @@
 package org.hito.project.work.process;
 
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
+import org.hito.project.register.Deliverable;
 import org.hito.project.register.Deliverable.Progress;
+import org.hito.project.register.Project;
 import org.hito.project.register.Projects;
 import org.hito.project.register.process.CriteriaAnswers;
 import org.hito.project.register.process.ProjectKey;
@@ -38,13 +41,18 @@ class ReportProgressHandler implements FormHandler<ReportProgressForm> {
     public FormPrefill prefill(TaskFacts task) {
         ObjectNode data = json.createObjectNode();
         ArrayNode rows = data.putArray("deliverables");
-        projects.get(ProjectKey.of(task))
-                .reported()
-                .forEach(it -> rows.addObject()
-                        .put("deliverable", it.deliverable())
-                        .put("owner", it.owner())
-                        .put("dueOn", it.dueOn().toString())
-                        .put("progress", it.progress()));
+        Project project = projects.get(ProjectKey.of(task));
+        for (Deliverable it : project.reported()) {
+            ObjectNode row = rows.addObject()
+                    .put("deliverable", it.deliverable())
+                    .put("owner", it.owner())
+                    .put("dueOn", it.dueOn().toString())
+                    .put("progress", it.progress());
+            if (project.recycled()) {
+                row.put("status", it.status().name());
+                Optional.ofNullable(it.deviation()).ifPresent(text -> row.put("deviation", text));
+            }
+        }
         return FormPrefill.of(data);
     }
 

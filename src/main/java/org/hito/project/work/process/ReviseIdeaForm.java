@@ -4,6 +4,7 @@ import java.math.BigDecimal;
 import java.util.List;
 import org.hito.project.proposal.ProposeProjectForm;
 import org.hito.project.register.Intervention;
+import org.jspecify.annotations.Nullable;
 
 /** The form data for revising a project idea that a gate sent back. */
 record ReviseIdeaForm(
@@ -13,8 +14,8 @@ record ReviseIdeaForm(
         Intervention intervention,
         String bottleneck,
         List<ProposeProjectForm.Row> results,
-        BigDecimal screeningCost,
-        BigDecimal formulationCost,
+        @Nullable BigDecimal screeningCost,
+        @Nullable BigDecimal formulationCost,
         BigDecimal executionEstimate,
         BigDecimal closingEstimate,
         String strategicFit,

@@ -34,13 +34,14 @@ class ProjectGatingModelTest {
     private static final List<String> STAGES = List.of("Idea", "Screening", "Formulation", "Execution", "Closing");
 
     @RegisterExtension
-    static final ProcessEngineCoverageExtension COVERAGE = ModelEngine.coveringAllBut("project-stage");
+    static final ProcessEngineCoverageExtension COVERAGE =
+            ModelEngine.coveringAllBut("project-stage", "project-short-stage");
 
     private String standIns = "";
 
     @BeforeEach
     void stages() {
-        standIns = ModelStubs.deploy("project-stage");
+        standIns = ModelStubs.deploy("project-stage", "project-short-stage");
     }
 
     @AfterEach
@@ -119,9 +120,49 @@ class ProjectGatingModelTest {
                 0, taskService().createTaskQuery().count());
     }
 
+    @ParameterizedTest
+    @CsvSource({"Screening", "Formulation", "Execution", "Closing"})
+    void aCorrectionRepeatsTheSameStage(String stage) {
+        ProcessInstance project = proposedAndAt(stage);
+
+        decide(project, "REWORK");
+
+        assertThat(project).isWaitingAtExactly("CallActivity_" + stage);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "GO GO, EndEvent_SmallProjectClosed",
+        "RECYCLE KILL, EndEvent_SmallApprovalKilled",
+        "GO RECYCLE KILL, EndEvent_SmallClosingKilled"
+    })
+    void aSmallProjectHasOnlyTwoGates(String outcomes, String end) {
+        ProcessInstance project = proposed("SHORT");
+
+        List.of(outcomes.split(" ")).forEach(it -> decide(project, it));
+
+        assertThat(project).isEnded().hasPassed(end).hasNotPassed("CallActivity_Idea");
+    }
+
+    @Test
+    void aSmallProjectThatGrowsIsFormulated() {
+        ProcessInstance project = proposed("SHORT");
+        decide(project, "GO");
+
+        runtimeService().correlateMessage("project.amount-reopened", PROJECT);
+        decide(project, "GROWN");
+
+        assertThat(project).isWaitingAtExactly("CallActivity_Formulation");
+    }
+
+    private static ProcessInstance proposed(String path) {
+        return runtimeService()
+                .startProcessInstanceByKey(
+                        "project-gating", PROJECT, withVariables("initiativeId", "initiative-1", "projectPath", path));
+    }
+
     private static ProcessInstance proposedAndAt(String stage) {
-        ProcessInstance project = runtimeService()
-                .startProcessInstanceByKey("project-gating", PROJECT, withVariables("initiativeId", "initiative-1"));
+        ProcessInstance project = proposed("FULL");
         STAGES.subList(0, STAGES.indexOf(stage)).forEach(passed -> decide(project, "GO"));
         assertThat(project).isWaitingAtExactly("CallActivity_" + stage);
         return project;

@@ -1,0 +1,5 @@
+/** The forms of the short path, and the commands and task handlers that receive them. */
+@NullMarked
+package org.hito.project.small.process;
+
+import org.jspecify.annotations.NullMarked;
