@@ -53,6 +53,7 @@
             "project :: decision",
             "project :: document",
             "project :: money",
+            "project :: portfolio",
             "project :: register",
             "results :: base",
             "results :: indicator",

@@ -49,6 +49,7 @@
             "platform",
             "project :: group",
             "project :: money",
+            "project :: portfolio",
             "project :: proposal",
             "project :: register",
             "publication :: version",

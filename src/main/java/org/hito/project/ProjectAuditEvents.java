@@ -23,6 +23,7 @@ public final class ProjectAuditEvents {
     public static final String IMPORTED = "project.imported";
     public static final String MONEY_FREED = "project.money-freed";
     public static final String MONEY_STOPPED = "project.money-stopped";
+    public static final String NOT_SHARED = "project.not-shared";
     public static final String PROGRESS_REPORTED = "project.progress-reported";
     public static final String PROPOSED = "project.proposed";
     public static final String PUT_OFF = "project.put-off";
@@ -32,6 +33,7 @@ public final class ProjectAuditEvents {
     public static final String SCOPE_CLEAR = "project.scope-clear";
     public static final String SCOPE_FLAGGED = "project.scope-flagged";
     public static final String SCREENED = "project.screened";
+    public static final String SHARED = "project.shared";
     public static final String STAGE_ENTERED = "project.stage-entered";
     public static final String STOP_LESS = "project.stop-less";
     public static final String STOP_OVER = "project.stop-over";

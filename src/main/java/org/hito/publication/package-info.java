@@ -22,6 +22,7 @@
             "operation :: year",
             "organisation :: register",
             "platform",
+            "project :: portfolio",
             "project :: register",
             "results :: indicator",
             "results :: measurement",

@@ -148,6 +148,7 @@ class RecordTamperingIT {
             project_deliverable | project | deliverable owner starts_on due_on status progress deviation
             project_result | project | result indicator baseline target measured comment
             project_partner | project | name kind part
+            project_sharing | project | shared
             project_flag | project | rule answer reason | answer IS NOT NULL
             project_assessment | assessment | finding at | number = (SELECT max(number) FROM project_assessment l WHERE l.project = t.project)
             project_contribution | project | contributor kind form amount description

@@ -18,8 +18,6 @@ import org.hito.initiative.Initiatives;
 import org.hito.initiative.schedule.DateMove;
 import org.hito.operation.plan.YearAction;
 import org.hito.platform.community.CommunityCalendar;
-import org.hito.project.register.ProjectBoard;
-import org.hito.project.register.ProjectSummary;
 import org.hito.project.register.RunningProject;
 import org.hito.project.register.RunningProjects;
 import org.hito.workflow.engine.Decisions;
@@ -97,15 +95,6 @@ public class StatusMarks {
                 .flatMap(Optional::stream)
                 .map(alertSeverityRater::rate)
                 .reduce(Level.ON_TRACK, Level::worse);
-    }
-
-    /** For the columns of the project board. */
-    public Map<UUID, Mark> board(List<ProjectBoard.Column> columns) {
-        return projects(columns.stream()
-                .map(ProjectBoard.Column::cards)
-                .flatMap(it -> it.items().stream())
-                .map(ProjectSummary::id)
-                .toList());
     }
 
     /** The worst alert of each of these projects. Projects that need no attention are left out. */

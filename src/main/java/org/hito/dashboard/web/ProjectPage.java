@@ -21,6 +21,8 @@ import org.hito.project.document.GateProgress;
 import org.hito.project.document.ProjectView;
 import org.hito.project.document.ReadProject;
 import org.hito.project.money.RecordSpending;
+import org.hito.project.portfolio.Portfolio;
+import org.hito.project.portfolio.ShareProject;
 import org.hito.project.register.Project;
 import org.hito.project.register.ProjectAccess;
 import org.jspecify.annotations.Nullable;
@@ -50,6 +52,7 @@ class ProjectPage {
     private final HistoryLineGrouper historyLineGrouper;
     private final TeamAccess team;
     private final GateRegister gates;
+    private final Portfolio portfolio;
 
     ProjectPage(
             ReadProject read,
@@ -61,7 +64,8 @@ class ProjectPage {
             ProjectHistory history,
             HistoryLineGrouper historyLineGrouper,
             TeamAccess team,
-            GateRegister gates) {
+            GateRegister gates,
+            Portfolio portfolio) {
         this.read = read;
         this.access = access;
         this.spendings = spendings;
@@ -72,6 +76,7 @@ class ProjectPage {
         this.historyLineGrouper = historyLineGrouper;
         this.team = team;
         this.gates = gates;
+        this.portfolio = portfolio;
     }
 
     @GetMapping
@@ -96,6 +101,8 @@ class ProjectPage {
         model.addAttribute("receipts", receipts(project, spent.items()));
         model.addAttribute("late", access.seesWork(project) ? read.addedLater(project) : null);
         model.addAttribute("maySpend", commands.permits(RecordSpending.class, project));
+        model.addAttribute("listed", portfolio.of(project));
+        model.addAttribute("mayShare", commands.permits(ShareProject.class, project));
         return "dashboard/project";
     }
 

@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import org.hito.finance.ledger.Movement;
+import org.hito.finance.ledger.Spendings;
 import org.hito.finance.period.ClosedYearGuard;
 import org.hito.platform.CurrentUser;
 import org.hito.platform.community.CommunityCalendar;
@@ -79,6 +80,22 @@ public class Contributions {
 
     public List<Contribution> ofProject(UUID project) {
         return table.ofProject(project).stream().filter(it -> !it.applied()).toList();
+    }
+
+    /**
+     * A query for one row with a project's totals in pesos: {@code pledged}, as {@link Contribution#pledged} counts it, and
+     * {@code applied}, of the open applications.
+     *
+     * @param project the column with the project's id
+     * @param ended the SQL condition that the project has ended
+     */
+    public static String projectTotalsQuery(String project, String ended) {
+        return """
+                SELECT coalesce(sum(greatest(c.received + c.refunded - c.additional, CASE WHEN %s THEN 0 ELSE c.amount - c.written_off END))
+                    FILTER (WHERE c.decision_due IS NULL), 0) AS pledged,
+                  coalesce(sum(c.amount) FILTER (WHERE c.application = 'OPEN'), 0) AS applied
+                FROM contribution_entered c WHERE c.project = %s AND c.currency = '%s' AND c.withdrawn_at IS NULL AND NOT c.annulled
+                """.formatted(ended, project, Spendings.CURRENCY);
     }
 
     /** The open and refused applications of an initiative and its projects. */

@@ -23,6 +23,7 @@ public final class Column<T> {
     Function<T, String> currency = row -> "";
     Predicate<T> late = row -> false;
     String currencySql = "''";
+    String totalledRows = "true";
 
     @Nullable
     String sql;
@@ -160,6 +161,12 @@ public final class Column<T> {
     /** Like {@link #total()}, for money in a {@link SqlSource}. */
     public Column<T> total(String currencyExpression) {
         currencySql = currencyExpression;
+        return total();
+    }
+
+    /** Like {@link #total()}, over those rows of a {@link SqlSource} that meet an SQL condition. */
+    public Column<T> totalOf(String condition) {
+        totalledRows = condition;
         return total();
     }
 

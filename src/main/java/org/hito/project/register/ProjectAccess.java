@@ -149,20 +149,27 @@ public class ProjectAccess {
     }
 
     /**
-     * The SQL condition that the current user may see {@code project p}. A user sees all projects, or those of their own
-     * initiatives and groups, those whose gates they decide or decided, and those submitted to their bodies unless they are
-     * recused. {@link #bind} sets the parameters, including a flag that skips the search for users with no access at all,
-     * such as administrators. Groups and gates are wrapped in subqueries, because the PostgreSQL planner would otherwise
-     * estimate each of thousands of ids separately.
+     * The SQL condition that the current user audits {@code project p}, is in its team or group, or decides or decided its gates.
+     * Groups and gates are wrapped in subqueries, because the PostgreSQL planner would otherwise estimate each of thousands of ids
+     * separately.
      */
-    static final String SEEN = """
-            (:any AND (:all OR EXISTS (SELECT 1 FROM %s t WHERE t.initiative = p.initiative AND t.person = :person)
+    public static final String WORKS_ON = """
+            (:all OR EXISTS (SELECT 1 FROM %s t WHERE t.initiative = p.initiative AND t.person = :person)
               OR cardinality(:groups) > 0 AND p.working_group IN (SELECT unnest(CAST((SELECT :groups) AS uuid[])))
-              OR cardinality(:decided) > 0 AND p.id IN (SELECT unnest(CAST((SELECT :decided) AS uuid[])))
+              OR cardinality(:decided) > 0 AND p.id IN (SELECT unnest(CAST((SELECT :decided) AS uuid[]))))
+            """.formatted(Team.TODAY);
+
+    /**
+     * The SQL condition that the current user may see {@code project p}: {@link #WORKS_ON}, or it was submitted to one of their
+     * bodies and they are not recused. {@link #bind} sets the parameters, including a flag that skips the search for users with no
+     * access at all, such as administrators.
+     */
+    public static final String SEEN = """
+            (:any AND (%s
               OR (p.id IN (SELECT b.project FROM project_sheet b WHERE b.body = ANY (:bodies)) AND NOT EXISTS (
                 SELECT 1 FROM project_sheet b JOIN council_item_view i ON i.id = b.item
                 WHERE b.project = p.id AND b.body = ANY (:bodies) AND %s))) AND %s)
-            """.formatted(Team.TODAY, ItemVisibilitySql.RECUSED, Exclusion.listed("p.initiative"));
+            """.formatted(WORKS_ON, ItemVisibilitySql.RECUSED, Exclusion.listed("p.initiative"));
 
     /** The SQL condition that the current user sees the work of {@code project p}. {@link #bindWork} sets its parameters. */
     public static final String WORK_SEEN = SEEN;
@@ -172,7 +179,7 @@ public class ProjectAccess {
         return bind(statement).param("bodies", new UUID[0]);
     }
 
-    StatementSpec bind(StatementSpec statement) {
+    public StatementSpec bind(StatementSpec statement) {
         PersonView person = people.current();
         boolean audits = person.has(Role.AUDITOR);
         Set<UUID> decided = audits ? Set.of() : decided();
@@ -278,7 +285,8 @@ public class ProjectAccess {
                 && myGroups().stream().anyMatch(it -> it.initiative().equals(initiative));
     }
 
-    private boolean runs(UUID initiative) {
+    /** Whether the current user is the initiative's director or professional. */
+    public boolean runs(UUID initiative) {
         return team.membershipsOf(currentUser.person(), List.of(initiative)).stream()
                 .anyMatch(it -> it.role() != TeamRole.SECRETARY);
     }

@@ -7,19 +7,15 @@ import java.sql.Timestamp;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.Collection;
-import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
-import java.util.stream.Stream;
 import org.hito.finance.ledger.Spendings;
 import org.hito.initiative.list.InitiativeChoice;
 import org.hito.initiative.list.InitiativeChoices;
 import org.hito.platform.RequestCache;
 import org.hito.platform.database.IdConditions;
-import org.hito.platform.list.SortKey;
-import org.hito.platform.list.SqlSource;
 import org.hito.platform.sql.Cursor;
 import org.hito.platform.sql.PageOf;
 import org.hito.platform.sql.StoredEnum;
@@ -34,17 +30,20 @@ import org.springframework.stereotype.Component;
 public class ProjectList {
 
     /** Must match the expression of the index that the board's columns use. */
-    private static final String STAGE = """
+    public static final String STAGE = """
             (CASE WHEN p.status = 'CLOSED' THEN 'CLOSED' WHEN p.gate = 'G0' THEN 'IDEA'
               WHEN p.gate = 'G1' THEN 'SCREENING' WHEN p.gate = 'G2' THEN 'FORMULATION' ELSE 'EXECUTION' END)""";
+
+    public static final String RELEASED =
+            "(SELECT coalesce(sum(amount), 0) FROM project_part b WHERE b.project = p.id AND b.released_at IS NOT NULL)";
 
     public static final String SELECT = """
             SELECT p.*, i.name AS initiative_name, %s AS stage,
               (SELECT coalesce(sum(amount), 0) FROM project_part b WHERE b.project = p.id) AS total,
-              (SELECT coalesce(sum(amount), 0) FROM project_part b WHERE b.project = p.id AND b.released_at IS NOT NULL) AS released,
+              %s AS released,
               %s AS spent
             FROM project p JOIN initiative_view i ON i.id = p.initiative
-            """.formatted(STAGE, Spendings.totalQuery("p.id"));
+            """.formatted(STAGE, RELEASED, Spendings.totalQuery("p.id"));
 
     private static final String NEWEST = " ORDER BY p.proposed_at DESC, p.id DESC";
 
@@ -71,76 +70,34 @@ public class ProjectList {
         Cursor cursor = Cursor.parse(after, 2);
         // Select the ids from an index alone. Otherwise all rows would be read for a user who sees few of many
         // projects.
-        List<ProjectSummary> rows = filtered(
-                        filter,
-                        SELECT + " WHERE p.id IN (SELECT p.id FROM project p",
-                        (filter.stage() == null ? "" : " AND " + STAGE + " = :stage")
-                                + (cursor == null ? "" : " AND (p.proposed_at, p.id) < (:at, :id)")
-                                + NEWEST + " LIMIT :rows)" + NEWEST)
-                .param("stage", name(filter.stage()))
+        JdbcClient.StatementSpec query = visibleQuery(
+                SELECT + " WHERE p.id IN (SELECT p.id FROM project p",
+                conditions(filter)
+                        + (cursor == null ? "" : " AND (p.proposed_at, p.id) < (:at, :id)")
+                        + NEWEST + " LIMIT :rows)" + NEWEST);
+        List<ProjectSummary> rows = bind(query, filter)
                 .param("at", cursor == null ? null : Timestamp.from(cursor.instant(0)))
                 .param("id", cursor == null ? null : cursor.id(1))
                 .param("rows", limit + 1)
                 .query(this::summary)
                 .list();
-        return cut(rows, limit);
+        return PageOf.cut(rows, limit, it -> Cursor.of(it.proposedAt(), it.id()));
     }
 
-    /** The same projects for the list page. */
-    public SqlSource<ProjectSummary> source(ProjectFilter filter) {
-        String where = " WHERE " + ProjectAccess.SEEN + conditions(filter)
-                + (filter.stage() == null ? "" : " AND " + STAGE + " = :stage");
-        return SqlSource.of(jdbc, SELECT + where, this::summary)
-                .countedBy("SELECT p.id, p.proposed_at FROM project p" + where)
-                .bind(it -> bind(access.bind(it), filter))
-                .param("stage", name(filter.stage()))
-                .descending(SortKey.time("proposed_at"));
-    }
-
-    /**
-     * Returns the first page of every stage, ignoring the filter's stage. It uses one statement, because planning takes
-     * longer than executing.
-     */
-    Map<ProjectStage, PageOf<ProjectSummary>> ofEachStage(ProjectFilter filter, int limit) {
-        List<ProjectSummary> rows = filtered(
-                        filter,
-                        SELECT
-                                + " WHERE p.id = ANY (ARRAY(SELECT newest.id FROM unnest(CAST(:stages AS text[])) AS asked (stage)"
-                                + " CROSS JOIN LATERAL (SELECT p.id FROM project p",
-                        " AND " + STAGE + " = asked.stage" + NEWEST + " LIMIT :rows) newest))" + NEWEST)
-                .param(
-                        "stages",
-                        Stream.of(ProjectStage.values()).map(Enum::name).toArray(String[]::new))
-                .param("rows", limit + 1)
-                .query(this::summary)
-                .list();
-        Map<ProjectStage, PageOf<ProjectSummary>> pages = new EnumMap<>(ProjectStage.class);
-        for (ProjectStage stage : ProjectStage.values()) {
-            pages.put(stage, cut(rows.stream().filter(it -> it.stage() == stage).toList(), limit));
-        }
-        return pages;
-    }
-
-    /** Applies every part of the filter except the stage. */
-    private JdbcClient.StatementSpec filtered(ProjectFilter filter, String select, String rest) {
-        return bind(visibleQuery(select, conditions(filter) + rest), filter);
-    }
-
-    private static String conditions(ProjectFilter filter) {
+    /** The filter as SQL conditions on {@code project p}. {@link #bind} sets their parameters. */
+    public static String conditions(ProjectFilter filter) {
         return (filter.initiative() == null ? "" : " AND p.initiative = :initiative")
+                + (filter.stage() == null ? "" : " AND " + STAGE + " = :stage")
                 + (filter.status() == null ? "" : " AND p.status = :status")
                 + (filter.kind() == null ? "" : " AND p.kind = :kind");
     }
 
-    private static JdbcClient.StatementSpec bind(JdbcClient.StatementSpec statement, ProjectFilter filter) {
+    public static JdbcClient.StatementSpec bind(JdbcClient.StatementSpec statement, ProjectFilter filter) {
         return statement
                 .param("initiative", filter.initiative())
+                .param("stage", name(filter.stage()))
                 .param("status", name(filter.status()))
                 .param("kind", name(filter.kind()));
-    }
-
-    private static PageOf<ProjectSummary> cut(List<ProjectSummary> rows, int limit) {
-        return PageOf.cut(rows, limit, it -> Cursor.of(it.proposedAt(), it.id()));
     }
 
     /** The projects of these initiatives that the current user may see, newest first. */

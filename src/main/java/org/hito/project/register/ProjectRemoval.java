@@ -15,8 +15,13 @@ import org.springframework.transaction.annotation.Transactional;
 public class ProjectRemoval {
 
     /** The tables of what a project has before its first decision. A row in any other table prevents the removal. */
-    public static final Set<String> PARTS =
-            Set.of("project_part", "project_result", "project_deliverable", "project_answer", "project_assessment");
+    public static final Set<String> PARTS = Set.of(
+            "project_part",
+            "project_result",
+            "project_deliverable",
+            "project_answer",
+            "project_assessment",
+            "project_sharing");
 
     private final AnnulledProjectMoney money;
     private final Processes processes;

@@ -23,7 +23,7 @@ class TemplateBeanCallsTest {
     private static final int MAX_LINE_LENGTH = 160;
 
     /** Lower it when you remove a call. Never raise it. */
-    private static final int LISTED_CALLS = 119;
+    private static final int LISTED_CALLS = 118;
 
     /** These beans turn their arguments into text, links or drawings. They load no record and check no permission. */
     private static final Set<String> FORMATTERS = Set.of(

@@ -6,8 +6,8 @@ import org.hito.platform.sql.PageLimit;
 import org.hito.platform.sql.PageOf;
 import org.hito.project.document.ProjectView;
 import org.hito.project.document.ReadProject;
-import org.hito.project.register.ProjectList;
-import org.hito.project.register.ProjectSummary;
+import org.hito.project.portfolio.ListedProject;
+import org.hito.project.portfolio.Portfolio;
 import org.hito.project.register.web.ProjectQuery;
 import org.jspecify.annotations.Nullable;
 import org.springdoc.core.annotations.ParameterObject;
@@ -20,17 +20,17 @@ import org.springframework.web.bind.annotation.RestController;
 @RestController
 class ProjectApi {
 
-    private final ProjectList list;
+    private final Portfolio list;
     private final ReadProject read;
 
-    ProjectApi(ProjectList list, ReadProject read) {
+    ProjectApi(Portfolio list, ReadProject read) {
         this.list = list;
         this.read = read;
     }
 
     @GetMapping("/api/projects")
     @Operation(summary = "List projects")
-    PageOf<ProjectSummary> list(
+    PageOf<ListedProject> list(
             @ParameterObject ProjectQuery asked,
             @RequestParam(required = false) @Nullable String after,
             @RequestParam(required = false) @Nullable Integer limit) {

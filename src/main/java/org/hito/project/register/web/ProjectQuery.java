@@ -24,7 +24,7 @@ public record ProjectQuery(
         return Ids.filter(initiative).map(it -> new ProjectFilter(it.id(), atStage, inStatus, ofKind));
     }
 
-    ProjectQuery of(String initiative) {
+    public ProjectQuery of(String initiative) {
         return new ProjectQuery(initiative, stage, status, kind);
     }
 }

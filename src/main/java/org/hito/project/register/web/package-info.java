@@ -1,4 +1,4 @@
-/** The board and the list of projects. */
+/** The navigation links and the filters of the list of projects. */
 @NullMarked
 package org.hito.project.register.web;
 
