@@ -14,6 +14,7 @@ import org.hito.demo.DemoStory.GateChoice;
 import org.hito.demo.DemoStory.ProjectStory;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
+import org.hito.project.portfolio.ShareProject;
 import org.hito.project.proposal.ProposeProjectStart;
 import org.hito.project.register.GateDeciders;
 import org.hito.project.register.Projects;
@@ -146,6 +147,9 @@ class DemoProjects {
         }
         demoActionRunner.run(
                 projectStory.by(), () -> commands.submit(ProposeProjectStart.class, initiative, storyAnswers));
+        UUID project = named(initiative, storyAnswers.path("name").asString());
+        var sharing = new ShareProject.SummarySharing(!Boolean.TRUE.equals(projectStory.unshared()));
+        demoActionRunner.run(DIRECTOR, () -> runner.run(ShareProject.class, Target.of(project), sharing));
     }
 
     /** @param gateChoice the gate decision, or null if the task is not a gate review */

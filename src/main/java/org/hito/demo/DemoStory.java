@@ -89,6 +89,7 @@ record DemoStory(
      * @param gates the gate decisions; the story ends before the next gate
      * @param votes the council's ballots, if the council decides
      * @param data the form answers that differ from the defaults
+     * @param unshared true if the team keeps its summary from the council
      */
     record ProjectStory(
             String initiative,
@@ -99,7 +100,8 @@ record DemoStory(
             ObjectNode proposal,
             List<GateChoice> gates,
             @Nullable List<StoryBallot> votes,
-            @Nullable Map<String, ObjectNode> data) {}
+            @Nullable Map<String, ObjectNode> data,
+            @Nullable Boolean unshared) {}
 
     /** @param until the end date of a hold, otherwise null */
     record GateChoice(

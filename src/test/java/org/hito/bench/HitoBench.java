@@ -74,10 +74,11 @@ class HitoBench {
     @Order(1)
     @Timeout(value = 3, unit = TimeUnit.HOURS)
     void largeChamber() throws Exception {
-        assumeTrue(Stream.of("slowest", "people", "history").anyMatch(HitoBench::selected));
+        assumeTrue(Stream.of("slowest", "people", "history", "portfolio").anyMatch(HitoBench::selected));
         Path data = copyOfDemonstration("large");
         try (Server server = Server.hito(data)) {
             new ImportedLedgers(server.port).add(ENTRIES_PER_COPY);
+            PortfolioPages.shareAll(server);
         }
         EnlargeFolder.enlarge(data, TIMES);
         long checkpoints = checkpoints(data);
@@ -94,6 +95,9 @@ class HitoBench {
             }
             if (selected("history")) {
                 HistoryPages.measure(RESULTS, server);
+            }
+            if (selected("portfolio")) {
+                PortfolioPages.measure(RESULTS, server);
             }
             if (selected("people")) {
                 Crowd.measure(RESULTS, server);

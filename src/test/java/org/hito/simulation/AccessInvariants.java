@@ -48,7 +48,8 @@ final class AccessInvariants {
                 .forEach(it -> paths.add("/requests/" + text(it, "/id")));
         chamber.all("/projects?initiative=" + initiative).stream()
                 .filter(it -> !isGateDecider(person, it))
-                .forEach(it -> paths.add("/projects/" + text(it, "/id")));
+                .map(it -> "/projects/" + text(it, "/id"))
+                .forEach(it -> paths.addAll(List.of(it, it + "/summary")));
         paths.forEach(path -> assertThat(chamber.client.get(person, path).status())
                 .as("%s, who has left, reads %s", person, path)
                 .isEqualTo(404));
@@ -68,6 +69,21 @@ final class AccessInvariants {
                 .path("decider")
                 .toString()
                 .contains('"' + person + '"');
+    }
+
+    /** A project has a summary exactly while it is shared, with the figures of the list. */
+    void checkSummaries(JsonNode initiative) {
+        String id = text(initiative, "/id");
+        assertThat(chamber.all("/initiatives/" + id + "/project-summaries").stream()
+                        .map(AccessInvariants::figures))
+                .containsExactlyInAnyOrderElementsOf(chamber.all("/projects?initiative=" + id).stream()
+                        .filter(it -> it.path("shared").asBoolean())
+                        .map(AccessInvariants::figures)
+                        .toList());
+    }
+
+    private static List<JsonNode> figures(JsonNode project) {
+        return List.of(project.path("id"), project.path("pledged"), project.path("toFinance"), project.path("score"));
     }
 
     void checkRecused(JsonNode round) {

@@ -44,6 +44,10 @@ final class ProjectOperations {
                     .grounds()
                     .offeredAs("reopen")
                     .weight(3),
+            post("/projects/{project}/sharing")
+                    .with(it -> Map.of("shared", it.chamber.chance(70)))
+                    .weight(2),
+            post("/initiatives/{initiative}/projects/sharing").by(Who.DIRECTOR),
             post("/initiatives/{initiative}/groups")
                     .form("form-working-group?initiative={initiative}")
                     .creates("group"),

@@ -317,6 +317,7 @@ public final class Simulation {
     private void checkOneInitiative() {
         List<JsonNode> initiatives = chamber.all("/initiatives");
         initiatives.forEach(access::checkLeavers);
+        initiatives.forEach(access::checkSummaries);
         chamber.all("/rounds").stream()
                 .filter(is("/status", "OPEN", "WITHDRAWN"))
                 .forEach(access::checkRecused);

@@ -23,7 +23,8 @@ public final class Column<T> {
     Function<T, String> currency = row -> "";
     Predicate<T> late = row -> false;
     String currencySql = "''";
-    String totalledRows = "true";
+    Predicate<T> totalledRows = row -> true;
+    String totalledRowsSql = "true";
 
     @Nullable
     String sql;
@@ -164,9 +165,10 @@ public final class Column<T> {
         return total();
     }
 
-    /** Like {@link #total()}, over those rows of a {@link SqlSource} that meet an SQL condition. */
-    public Column<T> totalOf(String condition) {
-        totalledRows = condition;
+    /** Like {@link #total()}, over some rows only. A {@link SqlSource} needs the same condition in SQL. */
+    public Column<T> totalOf(Predicate<T> rows, String condition) {
+        totalledRows = rows;
+        totalledRowsSql = condition;
         return total();
     }
 

@@ -18,7 +18,9 @@ record ListSummary(long count, boolean complete, Map<String, Map<String, BigDeci
     static <T> ListSummary of(List<T> rows, ListQuery<T> query) {
         Map<String, Map<String, BigDecimal>> totals = new HashMap<>();
         for (Column<T> column : query.totalled()) {
-            rows.forEach(row -> add(totals, column, column.currency.apply(row), column.number(row)));
+            rows.stream()
+                    .filter(column.totalledRows)
+                    .forEach(row -> add(totals, column, column.currency.apply(row), column.number(row)));
         }
         return new ListSummary(rows.size(), true, totals);
     }

@@ -220,7 +220,7 @@ public final class SqlSource<T> extends ListSource<T> {
         for (int i = 0; i < summed.size(); i++) {
             Column<C> column = summed.get(i);
             values.append(", CASE WHEN %s THEN %s END AS value_%d, (%s)::text AS currency_%d"
-                    .formatted(column.totalledRows, column.requiredSql(), i, column.currencySql, i));
+                    .formatted(column.totalledRowsSql, column.requiredSql(), i, column.currencySql, i));
             sums.append(", sum(value_%d) AS total_%d, currency_%d".formatted(i, i, i));
             groups.append(", currency_").append(i);
         }

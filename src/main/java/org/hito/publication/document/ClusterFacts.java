@@ -8,6 +8,7 @@ import org.hito.finance.totals.PledgedTotal;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.Phase;
 import org.hito.operation.year.query.ApprovedPlan;
+import org.hito.project.portfolio.SharedSummary;
 import org.hito.publication.page.PublicMetrics;
 import org.hito.publication.page.PublicPage;
 import org.jspecify.annotations.Nullable;
@@ -29,6 +30,7 @@ record ClusterFacts(
         @Nullable ApprovedPlan plan,
         Approval planApproval,
         List<PledgedTotal> pledged,
+        List<SharedSummary> projects,
         LocalDate today) {
 
     Answers of(AllowedAnswers form) {
@@ -53,6 +55,6 @@ record ClusterFacts(
         Map<AllowedAnswers, Answers> approved = new HashMap<>(steps);
         approved.values().removeIf(it -> it.approval().pending());
         return new ClusterFacts(
-                initiative, approved, milestones, participants, published, plan, planApproval, pledged, today);
+                initiative, approved, milestones, participants, published, plan, planApproval, pledged, projects, today);
     }
 }

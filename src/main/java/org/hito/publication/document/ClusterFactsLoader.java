@@ -19,6 +19,7 @@ import org.hito.initiative.Phase;
 import org.hito.operation.year.query.ApprovedPlan;
 import org.hito.operation.year.query.PlanInForce;
 import org.hito.platform.community.CommunityCalendar;
+import org.hito.project.portfolio.SharedSummaries;
 import org.hito.publication.page.PublicMetricsCalculator;
 import org.hito.publication.version.PageVersion;
 import org.hito.publication.version.PageVersions;
@@ -37,6 +38,7 @@ class ClusterFactsLoader {
     private final PageVersions pages;
     private final PlanInForce plans;
     private final FundingSummaries funding;
+    private final SharedSummaries projects;
     private final CommunityCalendar calendar;
 
     ClusterFactsLoader(
@@ -46,6 +48,7 @@ class ClusterFactsLoader {
             PageVersions pages,
             PlanInForce plans,
             FundingSummaries funding,
+            SharedSummaries projects,
             CommunityCalendar calendar) {
         this.steps = steps;
         this.forms = forms;
@@ -53,6 +56,7 @@ class ClusterFactsLoader {
         this.pages = pages;
         this.plans = plans;
         this.funding = funding;
+        this.projects = projects;
         this.calendar = calendar;
     }
 
@@ -72,6 +76,7 @@ class ClusterFactsLoader {
                         ? Approval.UNSTATED
                         : Approval.on(calendar.dayOf(plan.approvedAt()), plan.withConditions()),
                 funding.pledged(id),
+                projects.forDocument(id),
                 calendar.today());
     }
 

@@ -17,7 +17,8 @@ record DocumentOutline(ClusterFacts facts, DocumentText text, MapDrawings maps) 
                         new ClusterChapter(facts, text).chapter(new MapSection(facts, text, maps).section()),
                         new StrategyChapter(facts, text).chapter(),
                         new GovernanceChapter(facts, text).chapter(),
-                        new PlanChapter(facts, text).chapter())
+                        new PlanChapter(facts, text).chapter(),
+                        new ProjectsChapter(facts.projects(), text).chapter())
                 .filter(it -> !it.sections().isEmpty())
                 .toList();
         int sections = chapters.stream().mapToInt(it -> it.sections().size()).sum();
@@ -26,7 +27,8 @@ record DocumentOutline(ClusterFacts facts, DocumentText text, MapDrawings maps) 
             blocks.add(new Block.Contents(text.get("contents")));
         }
         for (Chapter chapter : chapters) {
-            blocks.addAll(chapter.blocks(text, chapter.equals(chapters.get(0)) && sections >= LONG_CONTENTS));
+            boolean afterLongContents = chapter.equals(chapters.get(0)) && sections >= LONG_CONTENTS;
+            blocks.addAll(chapter.blocks(text, afterLongContents || chapter.key().equals(ProjectsChapter.KEY)));
         }
         return blocks;
     }

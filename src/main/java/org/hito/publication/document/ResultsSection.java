@@ -47,7 +47,9 @@ record ResultsSection(ClusterFacts facts, DocumentText text) {
                     .numbers("target", 24, it -> value(it.target(), it.unit()))
                     .build());
         }
-        return section.note(text.get("results.on", text.day(page.on())));
+        section.note(text.get("results.on", text.day(page.on())));
+        page.figures().indicators().forEach(it -> section.label(it.name()).add(new ResultChart(it, text).blocks()));
+        return section;
     }
 
     private Optional<String> value(PublicIndicator.@Nullable Value value, String unit) {

@@ -89,12 +89,14 @@ class DemonstrationDocumentTest {
                                 "El cluster",
                                 "La estrategia",
                                 "Participantes y gobernanza",
-                                "El plan")
+                                "El plan",
+                                "Los proyectos")
                         .contains(
                                 "Plan de acción de " + year.year().number(),
                                 "billones de pesos",
                                 "Aportes acumulados desde",
                                 "Resultados",
+                                "Laboratorio compartido de ensayos",
                                 "Caso de demostración")
                         .contains(named)
                         .doesNotContain(unnamed)
@@ -102,7 +104,7 @@ class DemonstrationDocumentTest {
                                 .map(YearAction::owner)
                                 .filter(owner -> !named.contains(owner))
                                 .toList())
-                        .doesNotContain("Aún sin aprobación", "localhost"));
+                        .doesNotContain("Aún sin aprobación", "localhost", "Portal de oferta exportable"));
     }
 
     /** With {@code -Ddocs.write=true} it takes the README's pictures of these pages again. */

@@ -134,6 +134,20 @@ class DocumentOutlineTest {
     }
 
     @Test
+    void eachPublishedResultHasAChartAndItsTable() {
+        publish("Exportaciones");
+
+        assertThat(all(Block.Picture.class))
+                .hasSize(3)
+                .allMatch(it -> it.drawing().description().startsWith("Exportaciones: de 312 millones de dólares a 358"));
+        assertThat(all(Block.Table.class).toList().getLast().rows())
+                .extracting(it -> it.cells().subList(1, 3))
+                .containsExactly(
+                        List.of("Línea base", "312 millones de dólares"),
+                        List.of("Medición", "358 millones de dólares"));
+    }
+
+    @Test
     void aPublishedResultIsInTheSummaryWithItsBaseline() {
         publish("Exportaciones");
 
@@ -301,6 +315,7 @@ class DocumentOutlineTest {
                 List.of(
                         new PledgedTotal(BigDecimal.valueOf(1_250_000_000), "COP", 2026),
                         new PledgedTotal(null, "USD", 2026)),
+                List.of(),
                 TODAY);
         return new DocumentOutline(facts, SPANISH, new MapDrawings(MESSAGES)).blocks();
     }

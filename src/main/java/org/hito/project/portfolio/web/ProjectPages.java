@@ -113,7 +113,7 @@ class ProjectPages {
                         it -> lists.of("projects", portfolio.source(it).with(this::preloadOutcomes)))
                 .orElseGet(() -> lists.of("projects", List.of()));
         columns(table, homes != null);
-        figures(table, filter.map(ProjectFilter::initiative).isPresent() ? "true" : "NOT trial");
+        figures(table, filter.map(ProjectFilter::initiative).isPresent());
         if (homes != null) {
             homes.addTo(table);
         }
@@ -176,21 +176,20 @@ class ProjectPages {
                 .drawnBy("project/board :: statusCell");
     }
 
-    /** @param summed the SQL condition on the rows that count in the totals */
-    private static void figures(RecordList<PortfolioRow> table, String summed) {
-        table.number("budget", PortfolioRow::budget).sql("budget").totalOf(summed);
+    /** @param ofOneInitiative if not, the totals leave out trials */
+    private static void figures(RecordList<PortfolioRow> table, boolean ofOneInitiative) {
+        Column<PortfolioRow> budget =
+                table.number("budget", PortfolioRow::budget).sql("budget");
         table.number("released", detail(Details::released)).exportOnly();
         table.number("spent-cop", detail(Details::spent)).exportOnly();
         table.time("proposed", detail(Details::proposedAt)).exportOnly();
-        table.number("pledged-cop", funding(Funding::pledged))
-                .sql("funding_pledged")
-                .totalOf(summed);
-        table.number("applied-cop", funding(Funding::applied))
-                .sql("funding_applied")
-                .totalOf(summed);
-        table.number("to-finance", funding(Funding::toFinance))
-                .sql("funding_to_finance")
-                .totalOf(summed);
+        List.of(
+                        budget,
+                        table.number("pledged-cop", funding(Funding::pledged)).sql("funding_pledged"),
+                        table.number("applied-cop", funding(Funding::applied)).sql("funding_applied"),
+                        table.number("to-finance", funding(Funding::toFinance)).sql("funding_to_finance"))
+                .forEach(it ->
+                        it.totalOf(row -> ofOneInitiative || !row.trial(), ofOneInitiative ? "true" : "NOT trial"));
         table.number("gate-score", PortfolioRow::score).sql("score").note(it -> Objects.toString(it.scoreGate(), null));
         table.text("score-gate", it -> Objects.toString(it.scoreGate(), null)).exportOnly();
         table.flag("summary-shared", PortfolioRow::shared).sql("shared").filter("shared");
