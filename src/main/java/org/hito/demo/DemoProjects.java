@@ -144,7 +144,8 @@ class DemoProjects {
         String form = small ? ProjectModels.SMALL_PROPOSAL : PROPOSE;
         ObjectNode storyAnswers = texts.answers(
                 form, Map.of(form, projectStory.proposal()), projectStory.words(), demoActionRunner.today());
-        String repeats = projectStory.repeats();
+        storyAnswers.put("shared", !Boolean.TRUE.equals(projectStory.unshared()));
+String repeats = projectStory.repeats();
         if (storyAnswers.has(GROUP)) {
             storyAnswers.put(
                     GROUP,

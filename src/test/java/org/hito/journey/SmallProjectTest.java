@@ -148,13 +148,23 @@ class SmallProjectTest extends ProjectJourney {
                 .path("data");
 
         assertThat(small.propertyNames())
-                .containsExactlyInAnyOrder(
-                        "name", "kind", "summary", "bottleneck", "amount", "result", "baseline", "target");
+                .containsExactlyInAnyOrder("shared", "name", "kind", "summary", "bottleneck", "amount", "result", "baseline", "target");
         assertThat(full.path("executionEstimate").asInt()).isEqualTo(4_000_000);
         assertThat(page("director", "/projects/" + id + "/repeat")).contains("4000000");
         assertThat(page("director", "/projects/" + id + "/small-repetition?amount=5000000"))
                 .contains("Taller de costeo", "5.000.000");
         client.get("council1", "/api/forms/propose-project?about=" + id).must(404);
+    }
+
+    @Test
+    void aProposalIsSharedOnlyIfItSaysSo() {
+        String silent = approved(1_000_000);
+        String shared = id(propose("director", 1_000_000, Map.of("shared", true)));
+
+        assertThat(client.get("council1", "/api/projects?initiative=" + initiative).must(200).body().findValuesAsString("id"))
+                .contains(shared)
+                .doesNotContain(silent);
+        assertThat(page("director", "/initiatives/" + initiative + "/small-projects/new")).containsPattern("name=\"shared\"[^>]*checked");
     }
 
     private String approved(long amount) {

@@ -23,6 +23,8 @@ public final class Column<T> {
     Function<T, String> currency = row -> "";
     Predicate<T> late = row -> false;
     String currencySql = "''";
+    Predicate<T> totalledRows = row -> true;
+    String totalledRowsSql = "true";
 
     @Nullable
     String sql;
@@ -160,6 +162,13 @@ public final class Column<T> {
     /** Like {@link #total()}, for money in a {@link SqlSource}. */
     public Column<T> total(String currencyExpression) {
         currencySql = currencyExpression;
+        return total();
+    }
+
+    /** Like {@link #total()}, over some rows only. A {@link SqlSource} needs the same condition in SQL. */
+    public Column<T> totalOf(Predicate<T> rows, String condition) {
+        totalledRows = rows;
+        totalledRowsSql = condition;
         return total();
     }
 

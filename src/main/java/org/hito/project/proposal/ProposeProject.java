@@ -27,12 +27,15 @@ import org.springframework.transaction.annotation.Transactional;
 @Component
 public class ProposeProject {
 
-    private final Projects projects;
+    private static final String SHARED = "shared";
+
+ private final Projects projects;
     private final WorkingGroups groups;
     private final ProjectAnswers answers;
     private final Processes processes;
     private final AuditLog auditLog;
     private final CurrentUser currentUser;
+    private final ProjectSharing sharing;
     private final ShortPathLimit limit;
 
     ProposeProject(
@@ -41,7 +44,7 @@ public class ProposeProject {
             ProjectAnswers answers,
             Processes processes,
             AuditLog auditLog,
-            CurrentUser currentUser,
+            CurrentUser currentUser, ProjectSharing sharing,
             ShortPathLimit limit) {
         this.projects = projects;
         this.groups = groups;
@@ -49,6 +52,7 @@ public class ProposeProject {
         this.processes = processes;
         this.auditLog = auditLog;
         this.currentUser = currentUser;
+        this.sharing = sharing;
         this.limit = limit;
     }
 
@@ -84,6 +88,9 @@ public class ProposeProject {
                 .with("shortPathLimit", project.isSmall() ? limit.amount() : null)
                 .with("data", input.data())
                 .reference(input.form().reference()));
+        if (input.raw().hasNonNull(SHARED)) {
+            sharing.set(project, input.data().path(SHARED).asBoolean(false));
+        }
         beforeStart.accept(project);
         processes.start(ProjectModels.GATING, project.id().toString(), ProjectModels.variables(project));
         return projects.get(project.id());

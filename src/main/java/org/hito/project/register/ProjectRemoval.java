@@ -22,7 +22,8 @@ public class ProjectRemoval {
             "project_answer",
             "project_assessment",
             "project_contribution",
-            "project_flag");
+            "project_flag",
+            "project_sharing");
 
     private final AnnulledProjectMoney money;
     private final Processes processes;

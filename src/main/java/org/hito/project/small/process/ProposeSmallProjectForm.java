@@ -42,7 +42,7 @@ record ProposeSmallProjectForm(
         boolean confirmed,
         @Nullable List<ScopeConcern> scope,
         @Nullable String scopeExplanation,
-        @Nullable String group,
+        @Nullable String group, @Nullable Boolean shared,
         @Nullable Boolean approve) {
 
     /**

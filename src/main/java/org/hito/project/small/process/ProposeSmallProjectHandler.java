@@ -95,7 +95,7 @@ class ProposeSmallProjectHandler implements FormHandler<ProposeSmallProjectForm>
     @Override
     public FormSchema offered(TaskFacts task, FormSchema form) {
         return approval.offer(
-                form.without("group").withReadOnly(List.of("name", "kind")),
+                form.without("group", "shared").withReadOnly(List.of("name", "kind")),
                 deciders.ofRevisionBy(currentUser.person(), projects.get(ProjectKey.of(task))));
     }
 
