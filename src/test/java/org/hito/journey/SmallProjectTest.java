@@ -161,7 +161,7 @@ class SmallProjectTest extends ProjectJourney {
         String silent = approved(1_000_000);
         String shared = id(propose("director", 1_000_000, Map.of("shared", true)));
 
-        assertThat(client.get("council1", "/api/projects?initiative=" + initiative).must(200).body().findValuesAsString("id"))
+        assertThat(client.get("council1", "/api/initiatives/" + initiative + "/project-summaries").must(200).body().findValuesAsString("id"))
                 .contains(shared)
                 .doesNotContain(silent);
         assertThat(page("director", "/initiatives/" + initiative + "/small-projects/new")).containsPattern("name=\"shared\"[^>]*checked");
