@@ -43,7 +43,7 @@
             "workflow :: task",
             "workflow :: teamwork"
         })
-@Tables(owned = {"project*"})
+@Tables(owned = {"project*", "shared_project_today"})
 @ApiTag(ApiSubject.PROJECTS)
 @NullMarked
 package org.hito.project;

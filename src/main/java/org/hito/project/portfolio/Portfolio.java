@@ -26,7 +26,11 @@ import org.springframework.stereotype.Component;
 public class Portfolio {
 
     private static final int CARDS = 12;
-    private static final String LISTED = "(" + ProjectAccess.SEEN + " OR " + SharedSummaries.FOR_COUNCIL + ")";
+
+    /** The conflicts are a parameter, because planning their view takes longer than reading the list. */
+    private static final String MAY_OPEN = ProjectAccess.seen("i.id = ANY (:conflicts)");
+
+    private static final String LISTED = "(" + MAY_OPEN + " OR " + SharedSummaries.FOR_COUNCIL + ")";
 
     /** What the user may not read is null here, so that no order, search or total gives it away. */
     private static final String SELECT = """
@@ -46,12 +50,12 @@ public class Portfolio {
               CASE WHEN may.work OR may.summary THEN f.score_gate END AS score_gate
             FROM project p CROSS JOIN LATERAL (SELECT %s AS open, %s AS work, %s AS summary OFFSET 0) may
             JOIN initiative_view i ON i.id = p.initiative LEFT JOIN project_sharing s ON s.project = p.id %s
-            WHERE (may.open OR may.summary)
+            WHERE :any AND (may.open OR may.summary)
             """.formatted(
                     ProjectList.STAGE,
                     ProjectList.RELEASED,
                     Spendings.totalQuery("p.id"),
-                    ProjectAccess.SEEN,
+                    MAY_OPEN,
                     ProjectAccess.WORKS_ON,
                     SharedSummaries.FOR_COUNCIL,
                     ProjectFigures.JOIN);

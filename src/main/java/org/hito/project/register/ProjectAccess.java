@@ -164,12 +164,17 @@ public class ProjectAccess {
      * bodies and they are not recused. {@link #bind} sets the parameters, including a flag that skips the search for users with no
      * access at all, such as administrators.
      */
-    public static final String SEEN = """
-            (:any AND (%s
-              OR (p.id IN (SELECT b.project FROM project_sheet b WHERE b.body = ANY (:bodies)) AND NOT EXISTS (
-                SELECT 1 FROM project_sheet b JOIN council_item_view i ON i.id = b.item
-                WHERE b.project = p.id AND b.body = ANY (:bodies) AND %s))) AND %s)
-            """.formatted(WORKS_ON, ItemVisibilitySql.RECUSED, Exclusion.listed("p.initiative"));
+    static final String SEEN = seen(ItemVisibilitySql.RECUSED);
+
+    /** @param recused the SQL condition that the user has a conflict of interest in {@code council_item i} */
+    public static String seen(String recused) {
+        return """
+                (:any AND (%s
+                  OR (p.id IN (SELECT b.project FROM project_sheet b WHERE b.body = ANY (:bodies)) AND NOT EXISTS (
+                    SELECT 1 FROM project_sheet b JOIN council_item_view i ON i.id = b.item
+                    WHERE b.project = p.id AND b.body = ANY (:bodies) AND %s))) AND %s)
+                """.formatted(WORKS_ON, recused, Exclusion.listed("p.initiative"));
+    }
 
     /** The SQL condition that the current user sees the work of {@code project p}. {@link #bindWork} sets its parameters. */
     public static final String WORK_SEEN = SEEN;

@@ -39,7 +39,7 @@ record ResultChart(PublicIndicator indicator, DocumentText text) {
                 List.of(new Block.Picture(draw(points.stream().map(Point::value).toList()))));
         blocks.addAll(new TableBuilder<>(text, points)
                 .column("day", 1, it -> text.day(it.value().on()))
-                .column("figure", 1, it -> text.get("column." + it.kind()))
+                .titled(indicator.name(), 1, it -> text.get("column." + it.kind()))
                 .numbers("value", 1, it -> Optional.of(measure(it.value().value())))
                 .build());
         return blocks;

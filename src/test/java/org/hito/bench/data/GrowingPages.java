@@ -27,6 +27,9 @@ public final class GrowingPages {
     /** A search term that almost every name contains. */
     private static final String COMMONEST = "/search?q=de";
 
+    /** The table sums up to 1,000 projects, so its work grows until then. {@code PortfolioPages} times it. */
+    private static final String PROJECTS = "/projects?view=board";
+
     private GrowingPages() {}
 
     /** @param server a database enlarged from the demo data */
@@ -61,7 +64,7 @@ public final class GrowingPages {
                         "/",
                         "/inbox",
                         "/initiatives",
-                        "/projects",
+                        PROJECTS,
                         "/decisions",
                         "/actors",
                         "/minutes",
@@ -123,7 +126,7 @@ public final class GrowingPages {
                         "/audit/clues",
                         "/community",
                         "/lately",
-                        "/projects",
+                        PROJECTS,
                         "/charges",
                         "/cockpit",
                         "/findings",
@@ -141,11 +144,11 @@ public final class GrowingPages {
                         ONE));
         pages.put(
                 "chair",
-                List.of("/", "/initiatives", "/decisions", "/minutes", "/projects", "/lately", COMMONEST, ONE));
+                List.of("/", "/initiatives", "/decisions", "/minutes", PROJECTS, "/lately", COMMONEST, ONE));
         pages.put(
-                "council1", List.of("/", "/inbox", "/councils", "/decisions", "/calendar", "/projects", "/conditions"));
+                "council1", List.of("/", "/inbox", "/councils", "/decisions", "/calendar", PROJECTS, "/conditions"));
         pages.put("secretary", List.of("/", "/inbox", "/minutes", "/cockpit/council", COMMONEST));
-        pages.put("professional", List.of("/", "/projects", "/calendar", "/charges", "/cockpit", "/councils"));
+        pages.put("professional", List.of("/", PROJECTS, "/calendar", "/charges", "/cockpit", "/councils"));
         pages.put(
                 "admin",
                 List.of(
@@ -153,7 +156,7 @@ public final class GrowingPages {
                         "/people",
                         "/decisions",
                         "/calendar",
-                        "/projects",
+                        PROJECTS,
                         "/lately",
                         "/charges",
                         "/invitations",

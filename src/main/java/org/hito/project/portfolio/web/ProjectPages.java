@@ -6,6 +6,8 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.hito.command.Commands;
 import org.hito.initiative.Exclusion;
 import org.hito.initiative.Initiative;
@@ -150,21 +152,20 @@ class ProjectPages {
     }
 
     private static void columns(RecordList<PortfolioRow> table, boolean acrossInitiatives) {
-        Column<PortfolioRow> reference = table.text("reference", detail(Details::reference))
+        table.text("reference", detail(Details::reference))
                 .sql("details_reference")
-                .searched();
-        Column<PortfolioRow> name = table.text("name", PortfolioRow::name)
+                .searched()
+                .exportOnly();
+        table.text("name", PortfolioRow::name)
                 .heading("project.name")
                 .sql("name")
                 .searched()
-                .link(PortfolioRow::page);
-        reference.below(name);
-        Column<PortfolioRow> initiative = table.text("initiative", PortfolioRow::initiativeName)
-                .sql("initiative_name")
+                .link(PortfolioRow::page)
+                .note(it -> Stream.of(detail(Details::reference).apply(it), acrossInitiatives ? it.initiativeName() : null)
+                        .filter(Objects::nonNull)
+                        .collect(Collectors.joining(" · ")))
                 .note(it -> it.trial() ? Exclusion.TRIAL : null);
-        if (!acrossInitiatives) {
-            initiative.exportOnly();
-        }
+        table.text("initiative", PortfolioRow::initiativeName).exportOnly();
         table.label("kind", ProjectKind.class, PortfolioRow::kind).exportOnly();
         table.label("stage", ProjectStage.class, PortfolioRow::stage)
                 .sql("stage")
