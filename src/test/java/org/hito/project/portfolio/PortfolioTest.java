@@ -160,6 +160,17 @@ class PortfolioTest {
     }
 
     @Test
+    void anotherTeamsDirectorLearnsNothing() {
+        MoneyFixture other = new MoneyFixture(context);
+
+        other.api.call(404, other.stage.director(), "GET /api/projects/" + project + "/summary", null);
+        other.api.call(404, other.stage.director(), "GET " + money.path() + "/project-summaries", null);
+        assertThat(other.page("/projects"))
+                .contains("Sus iniciativas todavía no tienen proyectos")
+                .doesNotContain(project, "que usted no ve");
+    }
+
+    @Test
     void theDirectorAndTheProfessionalChangeTheAnswer() {
         String route = "POST /api/projects/" + project + "/sharing";
         money.api.call(403, money.member("SECRETARY"), route, Map.of("shared", false));
