@@ -1,6 +1,7 @@
 package org.hito.assurance.analysis;
 
 import io.swagger.v3.oas.annotations.media.Schema;
+import java.math.BigDecimal;
 import java.sql.Timestamp;
 import java.time.Duration;
 import java.time.Instant;
@@ -47,10 +48,18 @@ public class RedFlags {
      */
     private static final String ENTRIES = """
             SELECT e.stream, e.seq, e.at, other.seq AS other, other.day,
-              to_jsonb(other) ->> 'firm' AS firm, (to_jsonb(other) ->> 'registered')::boolean AS registered
+              to_jsonb(other) ->> 'firm' AS firm, (to_jsonb(other) ->> 'registered')::boolean AS registered, %s
             FROM (SELECT * FROM portfolio_clue c WHERE c.clue = :clue AND c.at >= :from AND c.at < :until%s
               ORDER BY c.at DESC, c.stream, c.seq DESC LIMIT (SELECT 2147483647)) c
             """ + VALUES;
+
+    /** How late a decision was, and what it released. A lapse has neither. */
+    private static final String LATENESS = """
+            (e.at AT TIME ZONE :zone)::date - CAST(other.day AS date) AS days,
+            CASE WHEN jsonb_typeof(d -> 'released') = 'number' THEN CAST(d -> 'released' AS numeric) END AS amount""";
+
+    private static final String OLDER =
+            "c.at <= :at AND (c.at < :at OR c.stream > :stream OR c.stream = :stream AND c.seq < :seq)";
 
     /** The kinds that an annulment, a new date or a narrower rule can take back, so that counting them must test them again. */
     private static final Set<RedFlag> CAN_CLEAR = Set.of(RedFlag.NO_RECEIPT, RedFlag.LATE, RedFlag.GATE_WARNING);
@@ -59,7 +68,22 @@ public class RedFlags {
             Stream.of(RedFlag.values()).map(RedFlags::countSql).collect(Collectors.joining(" UNION ALL "));
 
     /** @param to the last day, inclusive */
-    public record Filter(RedFlag clue, LocalDate from, LocalDate to) {}
+    public record Filter(RedFlag clue, LocalDate from, LocalDate to, Sort sort) {}
+
+    /** Late decisions can be listed with the most days or the largest amount first. */
+    @Schema(name = "ClueSort")
+    public enum Sort {
+        NEWEST,
+        DAYS,
+        AMOUNT
+    }
+
+    /**
+     * @param days after the planned date
+     * @param amount the pesos that a gate released, or null for a milestone
+     */
+    @Schema(name = "ClueDelay")
+    public record Delay(int days, @Nullable BigDecimal amount) {}
 
     /**
      * @param before a related earlier entry, or null
@@ -71,6 +95,7 @@ public class RedFlags {
             @Nullable DescribedEntry before,
             @Nullable String day,
             @Nullable Firm firm,
+            @Nullable Delay delay,
             List<EntryChanges.ChangedValue> changes) {}
 
     /**
@@ -83,10 +108,11 @@ public class RedFlags {
 
     private record Row(
             EntryRef place,
-            Instant at,
             @Nullable EntryRef before,
             @Nullable String day,
-            @Nullable Firm firm) {}
+            @Nullable Firm firm,
+            @Nullable Delay delay,
+            Cursor cursor) {}
 
     private final AuditLogBrowser auditLogBrowser;
     private final RedFlagScanner scanner;
@@ -150,16 +176,20 @@ public class RedFlags {
         return "SELECT '%s', count(*) FROM (%s LIMIT (SELECT :most)) found".formatted(kind, rows);
     }
 
-    /** The red flags found so far, newest first. */
+    /** The red flags found so far. Equal ones are newest first. */
     public PageOf<FlaggedEntry> page(Filter filter, @Nullable String after, int limit) {
         auditLogBrowser.requireAuditor();
-        Cursor cursor = Cursor.parse(after, 3);
-        String behind = cursor == null
-                ? ""
-                : " AND c.at <= :at AND (c.at < :at OR c.stream > :stream OR c.stream = :stream AND c.seq < :seq)";
-        var sql = jdbc.sql(ENTRIES.formatted(behind)
-                        + filter.clue.condition
-                        + " ORDER BY c.at DESC, c.stream, c.seq DESC LIMIT :limit")
+        boolean ranked = filter.sort != Sort.NEWEST;
+        Cursor cursor = Cursor.parse(after, ranked ? 4 : 3);
+        String found = ENTRIES.formatted(
+                        filter.clue == RedFlag.LATE ? LATENESS : "NULL::integer AS days, NULL::numeric AS amount",
+                        cursor == null || ranked ? "" : " AND " + OLDER)
+                + filter.clue.condition;
+        String ordered = ranked
+                ? "SELECT * FROM (SELECT *, coalesce(%s, -1) AS rank FROM (%s) late) c WHERE %s ORDER BY rank DESC,"
+                        .formatted(filter.sort, found, cursor == null ? "true" : "rank < :rank OR rank = :rank AND " + OLDER)
+                : found + " ORDER BY";
+        var sql = jdbc.sql(ordered + " c.at DESC, c.stream, c.seq DESC LIMIT :limit")
                 .param("clue", filter.clue.name())
                 .param("back", RedFlag.DAYS_BACK)
                 .param("zone", calendar.zone().getId())
@@ -170,25 +200,26 @@ public class RedFlags {
                 ? sql
                 : sql.param("at", Timestamp.from(cursor.instant(0)))
                         .param("stream", cursor.part(1))
-                        .param("seq", cursor.number(2));
+                        .param("seq", cursor.number(2))
+                        .param("rank", ranked ? cursor.decimal(3) : null);
         List<Row> rows = sql.query((row, n) -> {
                     String stream = row.getString("stream");
                     long other = row.getLong("other");
                     EntryRef before = row.wasNull() ? null : new EntryRef(stream, other);
                     String firm = row.getString("firm");
+                    long seq = row.getLong("seq");
+                    Instant at = row.getTimestamp("at").toInstant();
+                    Integer days = row.getObject("days", Integer.class);
                     return new Row(
-                            new EntryRef(stream, row.getLong("seq")),
-                            row.getTimestamp("at").toInstant(),
+                            new EntryRef(stream, seq),
                             before,
                             row.getString("day"),
-                            firm == null ? null : new Firm(firm, row.getBoolean("registered")));
+                            firm == null ? null : new Firm(firm, row.getBoolean("registered")),
+                            days == null ? null : new Delay(days, row.getBigDecimal("amount")),
+                            ranked ? Cursor.of(at, stream, seq, row.getBigDecimal("rank").toPlainString()) : Cursor.of(at, stream, seq));
                 })
                 .list();
-        return PageOf.cut(
-                        rows,
-                        limit,
-                        it -> Cursor.of(it.at(), it.place().stream(), it.place().seq()))
-                .with(this::found);
+        return PageOf.cut(rows, limit, Row::cursor).with(this::found);
     }
 
     private List<FlaggedEntry> found(List<Row> rows) {
@@ -214,6 +245,7 @@ public class RedFlags {
                             it.before() == null ? null : describedEntries.get(it.before()),
                             it.day(),
                             it.firm(),
+                            it.delay(),
                             changed.apply(flagged.entry()));
                 })
                 .toList();

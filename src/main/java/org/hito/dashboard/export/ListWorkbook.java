@@ -1,6 +1,7 @@
 package org.hito.dashboard.export;
 
 import java.io.IOException;
+import java.net.URI;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
@@ -61,7 +62,9 @@ final class ListWorkbook {
                 throw new BadInput("problem.export-too-long", MAX_ROWS);
             }
             sheet.add(rows.next().stream()
-                    .map(it -> it == null || it instanceof Number || it instanceof Temporal ? it : text(it))
+                    .map(it -> it == null || it instanceof Number || it instanceof Temporal || it instanceof URI
+                            ? it
+                            : text(it))
                     .toList());
         }
     }

@@ -59,7 +59,7 @@ public final class ListExport<T> {
     }
 
     /**
-     * Numbers, dates and times keep their type. Booleans, enums and {@link #text} are translated, and collections are joined.
+     * Numbers, dates, times and links ({@code URI}) keep their type. Booleans, enums and {@link #text} are translated, and collections are joined.
      *
      * @param heading its text is {@code export.column.<heading>}
      */

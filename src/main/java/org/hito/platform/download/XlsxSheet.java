@@ -1,6 +1,7 @@
 package org.hito.platform.download;
 
 import java.io.IOException;
+import java.net.URI;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
@@ -9,6 +10,7 @@ import java.time.ZoneId;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
+import org.dhatim.fastexcel.HyperLink;
 import org.dhatim.fastexcel.Worksheet;
 import org.hito.platform.print.WordSymbols;
 import org.hito.platform.text.Excerpts;
@@ -90,6 +92,9 @@ public final class XlsxSheet {
         } else if (value instanceof Instant time) {
             sheet.value(row, column, LocalDateTime.ofInstant(time, zone));
             sheet.style(row, column).format("yyyy-mm-dd hh:mm").set();
+        } else if (value instanceof URI link) {
+            sheet.hyperlink(row, column, new HyperLink(link.toString(), link.toString()));
+            sheet.width(column, MAX_WIDTH);
         } else if (value != null) {
             String text = WordSymbols.toStandard(value.toString());
             sheet.inlineString(row, column, XlsxText.escape(Excerpts.within(text, MAX_CELL_LENGTH)));

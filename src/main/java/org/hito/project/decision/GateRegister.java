@@ -1,9 +1,12 @@
 package org.hito.project.decision;
 
+import java.math.BigDecimal;
 import java.sql.Timestamp;
 import java.time.LocalDate;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
+import java.util.stream.Collectors;
 import org.hito.platform.community.CommunityCalendar;
 import org.hito.platform.list.ListSource;
 import org.hito.platform.list.SortKey;
@@ -106,6 +109,17 @@ public class GateRegister {
                 .param("until", Timestamp.from(calendar.startOf(to.plusDays(1))))
                 .query(Rows.of(Key.class))
                 .list();
+    }
+
+    /** What councils released by deciding these matters, by matter. The caller checks access. */
+    public Map<UUID, BigDecimal> releasedBy(List<UUID> items) {
+        return jdbc
+                .sql("SELECT item, sum(released) FROM project_decision WHERE item = ANY (?) GROUP BY item")
+                .param(items.toArray(UUID[]::new))
+                .query((row, n) -> Map.entry(row.getObject(1, UUID.class), row.getBigDecimal(2)))
+                .list()
+                .stream()
+                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
     }
 
     /** In the order of the keys, which must come from {@link #decided}. */

@@ -5,10 +5,12 @@ import static org.springframework.test.web.servlet.request.MockMvcRequestBuilder
 import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.post;
 
 import com.jayway.jsonpath.JsonPath;
+import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.sql.Timestamp;
 import java.time.Duration;
 import java.time.LocalDate;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -273,28 +275,62 @@ class RedFlagsTest {
 
     @Test
     void onlyAGateDecidedAfterItsDueDateIsFlaggedAsLate() {
-        String late = UUID.randomUUID().toString();
-        String inTime = UUID.randomUUID().toString();
-        for (String project : List.of(late, inTime)) {
-            wrote(
-                    stage.director(),
-                    entry("project.gate-decided").with("project", project).with("decision", "GO"));
-            jdbc.sql("""
-                            INSERT INTO inbox_task (id, process, process_definition, process_instance, business_key, element, form,
-                              project, created, due, due_order, state, done_at)
-                            SELECT :id, 'project-gate', '', '', :id, 'UserTask_DecideGate', 'decide-gate', CAST(:id AS uuid),
-                              at - interval '60 days', at + :days * interval '1 day', at, 'DONE', at
-                            FROM audit_entry WHERE stream = :stream ORDER BY seq DESC LIMIT 1
-                            """)
-                    .param("id", project)
-                    .param("days", project.equals(late) ? -40 : 1)
-                    .param("stream", "initiative:" + stage.initiative())
-                    .update();
-        }
+        String late = gateDecided(entry("project.gate-decided"), -40);
+        gateDecided(entry("project.gate-decided"), 1);
 
         String found = found(RedFlag.LATE);
         assertThat(read(found, ".entry.data.project")).containsExactly(late);
         assertThat(read(found, ".day")).hasSize(1);
+    }
+
+    @Test
+    void lateDecisionsAreSortedByDaysOrAmountAcrossPages() {
+        lateGate(40, 5_000_000);
+        lateGate(3, 90_000_000);
+        lateGate(40, 0);
+        lateGate(100, 7_000_000);
+
+        assertThat(delays("DAYS")).containsExactly("100:7000000", "40:0", "40:5000000", "3:90000000");
+        assertThat(delays("AMOUNT")).containsExactly("3:90000000", "100:7000000", "40:5000000", "40:0");
+        assertThat(Answer.of(mvc, 200, get("/audit/clues?clue=LATE&sort=DAYS").with(as.visitor(auditor))))
+                .containsSubsequence("Mayor monto", "100 días de retraso", "40 días de retraso", "3 días de retraso");
+    }
+
+    /** Returns the project. */
+    private String gateDecided(AuditEntry decision, int dueIn) {
+        String project = UUID.randomUUID().toString();
+        wrote(stage.director(), decision.with("project", project).with("decision", "GO"));
+        jdbc.sql("""
+                        INSERT INTO inbox_task (id, process, process_definition, process_instance, business_key, element, form,
+                          project, created, due, due_order, state, done_at)
+                        SELECT :id, 'project-gate', '', '', :id, 'UserTask_DecideGate', 'decide-gate', CAST(:id AS uuid),
+                          at - interval '60 days', at + :days * interval '1 day', at, 'DONE', at
+                        FROM audit_entry WHERE stream = :stream ORDER BY seq DESC LIMIT 1
+                        """)
+                .param("id", project)
+                .param("days", dueIn)
+                .param("stream", "initiative:" + stage.initiative())
+                .update();        return project;
+    }
+
+    private void lateGate(int days, int released) {
+        gateDecided(entry("project.gate-decided").with("released", BigDecimal.valueOf(released)), -days);
+    }
+
+    /** Reads the list one entry at a time. */
+    private List<String> delays(String sort) {
+        List<String> delays = new ArrayList<>();
+        for (String after = ""; after != null; ) {
+            String page = Answer.of(
+                    mvc,
+                    200,
+                    get("/api/audit/clues?clue=LATE&limit=1&sort=" + sort + (after.isEmpty() ? "" : "&after=" + after))
+                            .with(as.person(auditor)));
+            JsonPath.<List<Map<String, Number>>>read(page, mine(".delay"))
+                    .forEach(it -> delays.add(it.get("days") + ":" + it.get("amount").longValue()));
+            after = (String) JsonPath.<Map<String, Object>>read(page, "$").get("next");
+        }
+        return delays;
     }
 
     /** The database owner removes an entry from the red flag lists. This is reported, and the next full scan restores it. */

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import org.hito.assurance.analysis.RedFlag;
 import org.hito.assurance.analysis.RedFlags;
+import org.hito.assurance.analysis.RedFlags.Delay;
 import org.hito.assurance.analysis.RedFlags.Firm;
 import org.hito.assurance.analysis.RedFlags.FlaggedEntry;
 import org.hito.audit.AccessAuditWriter;
@@ -53,7 +54,9 @@ class RedFlagPages {
             "portfolio.entry.hash",
             "analysis.clues.firm",
             "analysis.clues.firm.how",
-            "export.column.changes");
+            "export.column.changes",
+            "analysis.clues.days",
+            "export.column.released");
 
     /** A page waits no longer than this for unscanned streams, and says so. Downloads and the API wait for the complete scan. */
     private static final Duration PATIENCE = Duration.ofSeconds(2);
@@ -67,12 +70,14 @@ class RedFlagPages {
             @Nullable HistoryLine before,
             @Nullable String day,
             @Nullable Firm firm,
+            @Nullable Delay delay,
             List<EntryChanges.ChangedValue> changes) {}
 
     /**
      * @param before a related earlier entry of the same stream, or null
      * @param day the date that the entry is compared with, or null
      * @param firm the firm that is on both sides, or null for other kinds of red flag
+     * @param delay null unless a milestone or a gate was decided late
      */
     @Schema(name = "Clue")
     record RedFlagJson(
@@ -80,6 +85,7 @@ class RedFlagPages {
             @Nullable AuditEntryJson before,
             @Nullable String day,
             @Nullable Firm firm,
+            @Nullable Delay delay,
             List<EntryChanges.ChangedValue> changes) {}
 
     private final RedFlags redFlags;
@@ -112,6 +118,7 @@ class RedFlagPages {
         Map<String, String> histories = histories(page.items());
         model.addAttribute("asked", filter);
         model.addAttribute("clues", RedFlag.values());
+        model.addAttribute("sorts", filter.clue() == RedFlag.LATE ? RedFlags.Sort.values() : null);
         model.addAttribute("back", RedFlag.DAYS_BACK);
         model.addAttribute("query", RedFlagQuery.query(filter));
         model.addAttribute("next", page.next());
@@ -124,6 +131,7 @@ class RedFlagPages {
                                 it.before() == null ? null : line(it.before()),
                                 it.day(),
                                 it.firm(),
+                                it.delay(),
                                 it.changes()))
                         .toList());
         return "assurance/audit-clues";
@@ -180,6 +188,7 @@ class RedFlagPages {
                 it.before() == null ? null : AuditEntryJson.of(it.before(), calendar),
                 it.day(),
                 it.firm(),
+                it.delay(),
                 it.changes());
     }
 
@@ -212,7 +221,9 @@ class RedFlagPages {
                 it.firm() == null
                         ? null
                         : messages.getMessage(matchKey(it.firm()), null, LocaleContextHolder.getLocale()),
-                it.changes().stream().map(EntryChanges.ChangedValue::line).collect(Collectors.joining("; ")));
+                it.changes().stream().map(EntryChanges.ChangedValue::line).collect(Collectors.joining("; ")),
+                it.delay() == null ? null : it.delay().days(),
+                it.delay() == null ? null : it.delay().amount());
     }
 
     private Map<String, String> histories(List<FlaggedEntry> found) {

@@ -36,12 +36,19 @@ class SamplePages {
     private final CommunityCalendar calendar;
     private final ExpenseSample expenseSample;
     private final GateSample gateSample;
+    private final WorkingPaper paper;
 
-    SamplePages(DecisionSample sample, CommunityCalendar calendar, ExpenseSample expenseSample, GateSample gateSample) {
+    SamplePages(
+            DecisionSample sample,
+            CommunityCalendar calendar,
+            ExpenseSample expenseSample,
+            GateSample gateSample,
+            WorkingPaper paper) {
         this.sample = sample;
         this.calendar = calendar;
         this.expenseSample = expenseSample;
         this.gateSample = gateSample;
+        this.paper = paper;
     }
 
     @GetMapping("/audit/sample")
@@ -52,9 +59,18 @@ class SamplePages {
         model.addAttribute("most", SampleCriteria.MAX_SIZE);
         if (!criteria.seed().isEmpty()) {
             switch (criteria.subject()) {
-                case DECISIONS -> model.addAttribute("drawn", sample.draw(criteria));
-                case GATES -> model.addAttribute("gates", gateSample.draw(criteria));
-                case EXPENSES -> model.addAttribute("expenses", expenseSample.draw(criteria));
+                case DECISIONS -> {
+                    DecisionSample.Sample drawn = sample.draw(criteria);
+                    paper.offer(model.addAttribute("drawn", drawn), criteria, drawn);
+                }
+                case GATES -> {
+                    GateSample.Sample drawn = gateSample.draw(criteria);
+                    paper.offer(model.addAttribute("gates", drawn), criteria, drawn);
+                }
+                case EXPENSES -> {
+                    ExpenseSample.Sample drawn = expenseSample.draw(criteria);
+                    paper.offer(model.addAttribute("expenses", drawn), criteria, drawn);
+                }
             }
         }
         return "assurance/audit-sample";
