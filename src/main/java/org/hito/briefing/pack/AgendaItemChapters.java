@@ -18,7 +18,7 @@ import org.hito.council.item.ItemTitles;
 import org.hito.council.round.Round;
 import org.hito.council.round.RoundAccess;
 import org.hito.council.round.RoundList;
-import org.hito.council.round.roll.ChairCandidates;
+import org.hito.council.round.roll.EligibleOptions;
 import org.hito.council.rule.Choice;
 import org.hito.council.session.AgendaPoint;
 import org.hito.council.session.Session;
@@ -44,7 +44,7 @@ class AgendaItemChapters {
 
     private final RoundList rounds;
     private final RoundAccess access;
-    private final ChairCandidates candidates;
+    private final EligibleOptions candidates;
     private final Briefs briefs;
     private final AgendaItemDocuments documents;
     private final PackPrinter printer;
@@ -53,7 +53,7 @@ class AgendaItemChapters {
     AgendaItemChapters(
             RoundList rounds,
             RoundAccess access,
-            ChairCandidates candidates,
+            EligibleOptions candidates,
             Briefs briefs,
             AgendaItemDocuments documents,
             PackPrinter printer,

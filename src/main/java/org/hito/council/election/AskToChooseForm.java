@@ -12,6 +12,9 @@ import org.jspecify.annotations.Nullable;
  * @param candidates ids of seats, for the election of a chair
  * @param from the elected chair's first day
  * @param options for any other choice
+ * @param projects ids of shared projects, for a vote on priorities
+ * @param sum the pesos to share among them
+ * @param by not asked for priorities
  * @param ballot open by default
  */
 record AskToChooseForm(
@@ -22,14 +25,17 @@ record AskToChooseForm(
         @Nullable LocalDate from,
         @Nullable List<Option> options,
         @Nullable Integer places,
-        WinningRule by,
+        @Nullable List<String> projects,
+        @Nullable Long sum,
+        @Nullable WinningRule by,
         TieBreak tie,
         Way way,
         @Nullable BallotKind ballot) {
 
     public enum About {
         CHAIR,
-        OTHER
+        OTHER,
+        PROJECTS
     }
 
     public enum Way {

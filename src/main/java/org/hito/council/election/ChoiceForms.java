@@ -15,8 +15,10 @@ import org.hito.council.election.AskToChooseForm.About;
 import org.hito.council.election.AskToChooseForm.BallotKind;
 import org.hito.council.election.AskToChooseForm.Way;
 import org.hito.council.round.roll.ChairCandidates;
+import org.hito.council.round.roll.ProjectCandidates;
 import org.hito.council.rule.Choice;
 import org.hito.council.rule.TieBreak;
+import org.hito.council.rule.WinningRule;
 import org.hito.form.FieldError;
 import org.hito.form.FormOption;
 import org.hito.platform.community.CommunityCalendar;
@@ -36,12 +38,19 @@ class ChoiceForms {
     private final MessageSource texts;
     private final JsonMapper json;
     private final ChairCandidates candidates;
+    private final ProjectCandidates projects;
 
-    ChoiceForms(CommunityCalendar calendar, MessageSource texts, JsonMapper json, ChairCandidates candidates) {
+    ChoiceForms(
+            CommunityCalendar calendar,
+            MessageSource texts,
+            JsonMapper json,
+            ChairCandidates candidates,
+            ProjectCandidates projects) {
         this.calendar = calendar;
         this.texts = texts;
         this.json = json;
         this.candidates = candidates;
+        this.projects = projects;
     }
 
     FormPrefill prefill(Body body) {
@@ -56,6 +65,10 @@ class ChoiceForms {
                         bySeat(body.id()).entrySet().stream()
                                 .map(it -> new FormOption(
                                         it.getKey().toString(), it.getValue().name()))
+                                .toList(),
+                        "sharedProjects",
+                        projects.offered(body.id()).stream()
+                                .map(it -> new FormOption(String.valueOf(it.project()), it.label(texts, locale)))
                                 .toList(),
                         "ways",
                         Arrays.stream(Way.values())
@@ -79,11 +92,19 @@ class ChoiceForms {
                 .eligible(body)
                 .forEach((seat, person) -> options.put(
                         seat.id(),
-                        new Choice.Option(ChairCandidates.label(person, seat), null, seat.id(), person.id())));
+                        new Choice.Option(
+                                ChairCandidates.label(person, seat), null, seat.id(), person.id(), null, null)));
         return options;
     }
 
     Choice choice(UUID body, AskToChooseForm form) {
+        if (form.about() == About.PROJECTS) {
+            List<Choice.Option> ticked = projects.offered(body).stream()
+                    .filter(it -> listed(form.projects()).contains(String.valueOf(it.project())))
+                    .toList();
+            return Choice.priorities(ticked, Objects.requireNonNull(form.sum()), form.tie());
+        }
+        WinningRule by = Objects.requireNonNull(form.by());
         if (form.about() == About.CHAIR) {
             Map<UUID, Choice.Option> options = bySeat(body);
             return new Choice(
@@ -92,17 +113,19 @@ class ChoiceForms {
                             .map(it -> Objects.requireNonNull(options.get(it)))
                             .toList(),
                     1,
-                    form.by(),
+                    by,
                     form.tie(),
-                    form.from());
+                    form.from(),
+                    null);
         }
         return new Choice(
                 listed(form.options()).stream()
-                        .map(it -> new Choice.Option(it.name().strip(), blankToNull(it.note()), null, null))
+                        .map(it -> Choice.Option.of(it.name().strip(), blankToNull(it.note())))
                         .toList(),
                 places(form),
-                form.by(),
+                by,
                 form.tie(),
+                null,
                 null);
     }
 
@@ -110,7 +133,12 @@ class ChoiceForms {
         List<FieldError> errors = new ArrayList<>();
         answers.text("about")
                 .map(About::valueOf)
-                .ifPresent(it -> errors.addAll(it == About.CHAIR ? chairErrors(answers) : optionErrors(answers)));
+                .ifPresent(it -> errors.addAll(
+                        switch (it) {
+                            case CHAIR -> chairErrors(answers);
+                            case OTHER -> optionErrors(answers);
+                            case PROJECTS -> projectErrors(answers);
+                        }));
         if (answers.text("ballot").filter(BallotKind.SECRET.name()::equals).isPresent()
                 && answers.text("tie").filter(TieBreak.CHAIR.name()::equals).isPresent()) {
             errors.add(FieldError.byRule("tie", "secret"));
@@ -125,6 +153,14 @@ class ChoiceForms {
         }
         errors.addAll(answers.notBefore("from", calendar.today().plusDays(1)));
         return errors;
+    }
+
+    private static List<FieldError> projectErrors(Answers answers) {
+        long ticked = answers.data().path("projects").valueStream().distinct().count();
+        if (ticked > Choice.MOST_OPTIONS) {
+            return List.of(new FieldError("projects", "max", Map.of("kind", "choice", "limit", Choice.MOST_OPTIONS)));
+        }
+        return ticked < 2 ? List.of(new FieldError("projects", "min", Map.of("kind", "choice", "limit", 2))) : List.of();
     }
 
     private static List<FieldError> optionErrors(Answers answers) {

@@ -98,10 +98,14 @@ public record ChoiceCount(Choice choice, List<Integer> withdrawn, Result result,
                 result.chosen().isEmpty()
                         ? RuleMessage.of("council.choice.none")
                         : RuleMessage.of("council.choice.chosen", choice.named(result.chosen())));
-        if (!withdrawn.isEmpty()) {
+        Priorities priorities = result.priorities();
+        if (priorities != null) {
+            reasons.addAll(priorities.sentences(choice));
+        }
+        if (priorities == null && !withdrawn.isEmpty()) {
             reasons.add(RuleMessage.of("council.choice.withdrawn", choice.named(withdrawn)));
         }
-        if (!result.tied().isEmpty()) {
+        if (priorities == null && !result.tied().isEmpty()) {
             reasons.add(RuleMessage.of("council.choice.tied", choice.named(result.tied())));
         }
         reasons.add(RuleMessage.of(

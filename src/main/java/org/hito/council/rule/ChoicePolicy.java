@@ -6,6 +6,8 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
+import org.hito.council.rule.Priorities.Standing;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Counts the ballots of an election or choice and determines the winners. The quorum is checked elsewhere, as for any other
@@ -25,8 +27,18 @@ public final class ChoicePolicy {
      * @param votes of each option, in their order
      * @param chosen numbers of the winning options, most votes first
      * @param tied numbers of the options that missed a place because of a tie
+     * @param priorities null unless a sum is shared
      */
-    public record Result(List<Integer> votes, List<Integer> chosen, List<Integer> tied) {}
+    public record Result(
+            List<Integer> votes,
+            List<Integer> chosen,
+            List<Integer> tied,
+            @Nullable Priorities priorities) {
+
+        Result(List<Integer> votes, List<Integer> chosen, List<Integer> tied) {
+            this(votes, chosen, tied, null);
+        }
+    }
 
     /**
      * @param withdrawn options that cannot be chosen; their votes still count as cast
@@ -45,6 +57,15 @@ public final class ChoicePolicy {
                         .count())
                 .boxed()
                 .toList();
+        if (choice.sum() != null) {
+            List<Integer> preferred = ballots.stream()
+                    .filter(it -> it.chair() && choice.tie() == TieBreak.CHAIR)
+                    .flatMap(it -> it.options().stream())
+                    .toList();
+            Priorities shared = Priorities.of(choice, votes, withdrawn, preferred);
+            return new Result(
+                    votes, shared.options(Standing.CHOSEN::equals), shared.options(Standing.TIED::equals), shared);
+        }
         List<Integer> able = IntStream.rangeClosed(1, votes.size())
                 .filter(it -> votes.get(it - 1) > 0 && !withdrawn.contains(it))
                 .filter(it -> choice.by() == WinningRule.MOST_VOTES || majority.isMetBy(votes.get(it - 1), base))

@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.hito.command.Commands;
+import org.hito.council.decision.ProjectPriorities;
 import org.hito.document.DocumentView;
 import org.hito.document.Documents;
 import org.hito.finance.ledger.Spending;
@@ -50,6 +51,7 @@ class ProjectPage {
     private final HistoryLineGrouper historyLineGrouper;
     private final TeamAccess team;
     private final GateRegister gates;
+    private final ProjectPriorities priorities;
 
     ProjectPage(
             ReadProject read,
@@ -61,7 +63,8 @@ class ProjectPage {
             ProjectHistory history,
             HistoryLineGrouper historyLineGrouper,
             TeamAccess team,
-            GateRegister gates) {
+            GateRegister gates,
+            ProjectPriorities priorities) {
         this.read = read;
         this.access = access;
         this.spendings = spendings;
@@ -72,6 +75,7 @@ class ProjectPage {
         this.historyLineGrouper = historyLineGrouper;
         this.team = team;
         this.gates = gates;
+        this.priorities = priorities;
     }
 
     @GetMapping
@@ -80,6 +84,7 @@ class ProjectPage {
         ProjectView view = addProjectToModel(project, model);
         model.addAttribute("way", GateProgress.of(view));
         model.addAttribute("gates", gates.of(project));
+        model.addAttribute("priorities", priorities.of(project.id()));
         model.addAttribute(
                 "steps", access.seesWork(project) ? nextSteps.ofProject(project.initiative(), project.id()) : null);
         PageOf<Spending> spent =

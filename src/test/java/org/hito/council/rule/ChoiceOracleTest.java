@@ -60,7 +60,7 @@ class ChoiceOracleTest {
         for (WinningRule by : WinningRule.values()) {
             for (TieBreak tieBreak : TieBreak.values()) {
                 for (String majority : by == WinningRule.MAJORITY ? MAJORITIES : MAJORITIES.subList(0, 1)) {
-                    Choice choice = new Choice(named(options), places, by, tieBreak, null);
+                    Choice choice = new Choice(named(options), places, by, tieBreak, null, null);
 
                     Result result = policy.count(choice, List.of(), VoteRequirement.of(majority), base, marks);
 
@@ -133,7 +133,7 @@ class ChoiceOracleTest {
 
     private static List<Option> named(int options) {
         return IntStream.rangeClosed(1, options)
-                .mapToObj(it -> new Option("Opción " + it, null, null, null))
+                .mapToObj(it -> Option.of("Opción " + it, null))
                 .toList();
     }
 }

@@ -13,6 +13,7 @@ import org.hito.council.round.Round;
 import org.hito.council.rule.Choice;
 import org.hito.council.rule.ChoiceCount;
 import org.hito.council.rule.Outcome;
+import org.hito.council.rule.Priorities;
 import org.hito.council.rule.RuleMessage;
 import org.hito.council.rule.Tally;
 import org.hito.council.rule.Vote;
@@ -37,7 +38,7 @@ final class DecisionText {
         ChoiceCount choice = round.choice();
         List<String> sentences =
                 new ArrayList<>(outcome == null ? undecided() : choice == null ? motion(outcome) : election(choice));
-        if (choice != null && !choice.withdrawn().isEmpty()) {
+        if (choice != null && choice.choice().sum() == null && !choice.withdrawn().isEmpty()) {
             sentences.add(reason("council.choice.withdrawn", choice.choice().names(choice.withdrawn())));
         }
         if (round.secret()) {
@@ -139,7 +140,10 @@ final class DecisionText {
         if (!counts.isEmpty()) {
             sentences.add(MinutesFormatter.sentence(formatter.message("elected.count", formatter.list(counts))));
         }
-        if (!count.result().tied().isEmpty()) {
+        Priorities priorities = count.result().priorities();
+        if (priorities != null) {
+            sentences.addAll(formatter.reasons(priorities.sentences(choice)));
+        } else if (!count.result().tied().isEmpty()) {
             sentences.add(
                     reason("council.choice.tied", choice.names(count.result().tied())));
         }
@@ -152,6 +156,10 @@ final class DecisionText {
     /** Only the chair's ballot can elect an option over another with as many votes. */
     private static boolean chairBrokeTie(ChoiceCount count) {
         List<Integer> votes = count.result().votes();
+        Priorities priorities = count.result().priorities();
+        if (priorities != null) {
+            return !priorities.equals(Priorities.of(count.choice(), votes, count.withdrawn(), List.of()));
+        }
         List<Integer> winning =
                 count.result().chosen().stream().map(it -> votes.get(it - 1)).toList();
         return IntStream.rangeClosed(1, votes.size())

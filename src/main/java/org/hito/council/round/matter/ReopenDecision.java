@@ -14,6 +14,7 @@ import org.hito.council.round.Round;
 import org.hito.council.round.RoundContext;
 import org.hito.council.round.RoundList;
 import org.hito.council.round.RoundStatus;
+import org.hito.council.round.roll.EligibleOptions;
 import org.hito.platform.Permission;
 import org.hito.platform.problem.StateConflict;
 import org.springframework.http.HttpStatus;
@@ -38,12 +39,19 @@ public class ReopenDecision implements InputCommand<RoundContext, ReasonRequest,
     private final CouncilAuditWriter auditLog;
     private final Bodies bodies;
     private final RoundList rounds;
+    private final EligibleOptions options;
 
-    ReopenDecision(PutToVote putToVote, CouncilAuditWriter auditLog, Bodies bodies, RoundList rounds) {
+    ReopenDecision(
+            PutToVote putToVote,
+            CouncilAuditWriter auditLog,
+            Bodies bodies,
+            RoundList rounds,
+            EligibleOptions options) {
         this.putToVote = putToVote;
         this.auditLog = auditLog;
         this.bodies = bodies;
         this.rounds = rounds;
+        this.options = options;
     }
 
     @Override
@@ -76,7 +84,7 @@ public class ReopenDecision implements InputCommand<RoundContext, ReasonRequest,
         UUID again = putToVote.execute(Question.again(
                 item,
                 item.id(),
-                item.choice(),
+                options.updated(item.body(), item.choice()),
                 item.secret() && bodies.get(item.body()).rule().secretBallot()));
         auditLog.reopened(round, again, grounds);
         return rounds.last(again).orElseThrow();

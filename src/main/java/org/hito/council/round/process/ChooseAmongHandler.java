@@ -57,7 +57,7 @@ public class ChooseAmongHandler implements FormHandler<ChooseAmongForm> {
         for (int number = 1; number <= choice.options().size(); number++) {
             if (!count.withdrawn().contains(number)) {
                 options.add(new FormOption(
-                        String.valueOf(number), choice.option(number).name()));
+                        String.valueOf(number), choice.option(number).label(texts, LocaleContextHolder.getLocale())));
             }
         }
         options.add(new FormOption(

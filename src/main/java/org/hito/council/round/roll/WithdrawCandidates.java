@@ -13,11 +13,11 @@ import org.springframework.stereotype.Component;
 @Component
 public class WithdrawCandidates {
 
-    private final ChairCandidates candidates;
+    private final EligibleOptions candidates;
     private final RoundWriter writer;
     private final CouncilAuditWriter auditLog;
 
-    WithdrawCandidates(ChairCandidates candidates, RoundWriter writer, CouncilAuditWriter auditLog) {
+    WithdrawCandidates(EligibleOptions candidates, RoundWriter writer, CouncilAuditWriter auditLog) {
         this.candidates = candidates;
         this.writer = writer;
         this.auditLog = auditLog;

@@ -8,6 +8,7 @@ import org.hito.council.round.Round;
 import org.hito.council.round.process.ChooseAmongForm;
 import org.hito.council.rule.Choice;
 import org.hito.council.rule.ChoiceCount;
+import org.hito.council.rule.Priorities;
 import org.jspecify.annotations.Nullable;
 
 /** Builds the view of an election's or choice's options and counts for one user. */
@@ -26,6 +27,7 @@ public final class ChoiceViews {
             return null;
         }
         Choice choice = count.choice();
+        Priorities decided = round.end().outcome() == null ? null : count.result().priorities();
         return new RoundView.ChoiceView(
                 IntStream.rangeClosed(1, choice.options().size())
                         .mapToObj(it -> new RoundView.OptionView(
@@ -34,12 +36,19 @@ public final class ChoiceViews {
                                 documentsRestricted ? null : choice.option(it).note(),
                                 sealed ? null : count.result().votes().get(it - 1),
                                 round.end().outcome() != null && count.isChosen(it),
-                                count.withdrawn().contains(it)))
+                                count.withdrawn().contains(it),
+                                choice.option(it).project(),
+                                choice.option(it).amount(),
+                                decided == null ? null : decided.rank(it).place(),
+                                decided == null ? null : decided.rank(it).standing()))
                         .toList(),
                 choice.places(),
                 choice.by(),
                 choice.tie(),
-                choice.chairFrom());
+                choice.chairFrom(),
+                choice.sum(),
+                decided == null ? null : decided.used(),
+                decided == null ? null : decided.left());
     }
 
     /** Builds the view before any vote. */
@@ -57,12 +66,19 @@ public final class ChoiceViews {
                                                 : choice.option(it).note(),
                                         null,
                                         false,
-                                        ineligible.contains(it)))
+                                        ineligible.contains(it),
+                                        choice.option(it).project(),
+                                        choice.option(it).amount(),
+                                        null,
+                                        null))
                                 .toList(),
                         choice.places(),
                         choice.by(),
                         choice.tie(),
-                        choice.chairFrom());
+                        choice.chairFrom(),
+                        choice.sum(),
+                        null,
+                        null);
     }
 
     static @Nullable List<String> names(Round round, Ballot ballot) {

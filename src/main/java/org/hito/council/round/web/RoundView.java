@@ -24,6 +24,7 @@ import org.hito.council.round.SecretRemark;
 import org.hito.council.round.ballot.ProposedCondition;
 import org.hito.council.round.recordedvote.DisputeView;
 import org.hito.council.rule.Outcome;
+import org.hito.council.rule.Priorities;
 import org.hito.council.rule.TieBreak;
 import org.hito.council.rule.Vote;
 import org.hito.council.rule.WinningRule;
@@ -243,18 +244,25 @@ public record RoundView(
      *
      * @param places how many are chosen
      * @param chairFrom the winner's first day as chair of the body, or null
+     * @param sum the pesos to share in a vote on priorities, or null
+     * @param used what its chosen projects take; like {@code left}, known once it is decided
      */
     public record ChoiceView(
             List<OptionView> options,
             int places,
             WinningRule by,
             TieBreak tie,
-            @Nullable LocalDate chairFrom) {}
+            @Nullable LocalDate chairFrom,
+            @Nullable Long sum,
+            @Nullable Long used,
+            @Nullable Long left) {}
 
     /**
      * @param votes null while the count is hidden
      * @param chosen known once the round is closed
      * @param withdrawn the candidate is no longer eligible and has left the ballot
+     * @param amount the pesos that the project of a vote on priorities lacked when the vote was proposed
+     * @param place the project's, by votes; like {@code standing}, known once the vote is decided
      */
     public record OptionView(
             int number,
@@ -262,7 +270,11 @@ public record RoundView(
             @Nullable String note,
             @Nullable Integer votes,
             boolean chosen,
-            boolean withdrawn) {}
+            boolean withdrawn,
+            @Nullable UUID project,
+            @Nullable Long amount,
+            @Nullable Integer place,
+            Priorities.@Nullable Standing standing) {}
 
     /** The outcome's key for a status badge. */
     public @Nullable String badge() {

@@ -24,7 +24,7 @@ import org.hito.council.round.RoundList;
 import org.hito.council.round.consent.ObjectToConsent;
 import org.hito.council.round.consent.ProposeConsent;
 import org.hito.council.round.recordedvote.DisputeView;
-import org.hito.council.round.roll.ChairCandidates;
+import org.hito.council.round.roll.EligibleOptions;
 import org.hito.council.round.web.ChoiceViews;
 import org.hito.council.round.web.RoundView;
 import org.hito.council.rule.Choice;
@@ -55,7 +55,7 @@ class PointViews {
     private final CommunityCalendar calendar;
     private final MessageSource texts;
     private final Commands commands;
-    private final ChairCandidates candidates;
+    private final EligibleOptions candidates;
     private final RoundAccess access;
 
     PointViews(
@@ -66,7 +66,7 @@ class PointViews {
             CommunityCalendar calendar,
             MessageSource texts,
             Commands commands,
-            ChairCandidates candidates,
+            EligibleOptions candidates,
             RoundAccess access) {
         this.access = access;
         this.rounds = rounds;
