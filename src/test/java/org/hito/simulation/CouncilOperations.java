@@ -9,6 +9,7 @@ import static org.hito.simulation.Operation.put;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import tools.jackson.databind.JsonNode;
 
 /** What people do to councils, their votes and their conditions. */
@@ -162,7 +163,12 @@ final class CouncilOperations {
             post(BODY + "/choices")
                     .by(Who.CHAIR)
                     .where("body", ACTIVE)
-                    .form("ask-to-choose?about={body}", CouncilOperations::election));
+                    .form("ask-to-choose?about={body}", CouncilOperations::election),
+            post(BODY + "/choices")
+                    .by(Who.CHAIR)
+                    .where("body", ACTIVE)
+                    .form("ask-to-choose?about={body}", CouncilOperations::priorities)
+                    .weight(2));
 
     private CouncilOperations() {}
 
@@ -210,6 +216,27 @@ final class CouncilOperations {
                 candidates,
                 "from",
                 attempt.chamber.day(attempt.chamber.between(5, 60)));
+    }
+
+    /** There is no occasion unless the form offers two projects. */
+    private static Map<String, ?> priorities(Attempt attempt) {
+        List<String> offered = attempt
+                .chamber
+                .get(attempt.person(), attempt.fill("/forms/ask-to-choose?about={body}"))
+                .at("/schema/components")
+                .valueStream()
+                .filter(is("/key", "projects"))
+                .flatMap(it -> it.path("values").findValuesAsString("value").stream())
+                .toList();
+        int ticked = attempt.chamber.pick(
+                IntStream.rangeClosed(2, Math.min(5, offered.size())).boxed().toList());
+        return Map.of(
+                "about",
+                "PROJECTS",
+                "projects",
+                offered.subList(0, ticked),
+                "sum",
+                attempt.chamber.between(1, 2000) * 1_000_000L);
     }
 
     private static Object newSeat(Attempt attempt) {

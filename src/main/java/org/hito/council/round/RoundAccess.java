@@ -9,6 +9,7 @@ import java.util.stream.Collectors;
 import org.hito.council.body.Bodies;
 import org.hito.council.item.Item;
 import org.hito.council.item.MatterType;
+import org.hito.council.rule.Choice;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
 import org.hito.identity.Role;
@@ -20,6 +21,7 @@ import org.hito.platform.CurrentUser;
 import org.hito.platform.past.AsOfReader;
 import org.hito.platform.problem.NotAllowed;
 import org.hito.platform.problem.NotFound;
+import org.hito.platform.problem.StateConflict;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
@@ -138,6 +140,22 @@ public class RoundAccess implements DossierRestrictions {
                 : conflictsOf(currentUser.person()).stream()
                         .filter(items::contains)
                         .collect(Collectors.toSet());
+    }
+
+    /** Fails if a ballot on priorities marks a project in which the voter has a conflict of interest. */
+    public void requireNoConflictInMarks(UUID person, Item item, BallotContent ballot) {
+        Choice choice = item.choice();
+        if (choice == null || choice.sum() == null) {
+            return;
+        }
+        for (RoundTable.Conflict conflict : rounds.conflictsOf(person)) {
+            for (int marked : ballot.chosen()) {
+                if (conflict.subject().equals(choice.option(marked).project())) {
+                    throw new StateConflict(
+                            "problem.recused-from-project", choice.option(marked).name());
+                }
+            }
+        }
     }
 
     public boolean isRecused(UUID person, UUID item) {

@@ -121,6 +121,7 @@ public class CastBallot {
         Round round = context.round();
         RoundPermissions reader = context.reader();
         Round.Cast cast = round.cast(reader.person(), ballotContent, Way.OWN, reader.now());
+        access.requireNoConflictInMarks(reader.person(), round.item(), ballotContent);
         if (round.secret()) {
             writer.putInSecret(round, cast.seat(), ballotContent, reader.now());
             if (cast.first()) {

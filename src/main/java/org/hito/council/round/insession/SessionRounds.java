@@ -130,6 +130,7 @@ public class SessionRounds {
             throw new StateConflict("problem.secret-vote");
         }
         Round.Cast cast = round.cast(person, ballotContent, Way.HAND, now());
+        access.requireNoConflictInMarks(person, round.item(), ballotContent);
         if (cast.changed()) {
             Ballot ballot = Objects.requireNonNull(cast.seat().ballot());
             writer.put(round, cast.seat(), ballot);
