@@ -22,6 +22,8 @@ import org.hito.project.document.GateProgress;
 import org.hito.project.document.ProjectView;
 import org.hito.project.document.ReadProject;
 import org.hito.project.money.RecordSpending;
+import org.hito.project.portfolio.Portfolio;
+import org.hito.project.portfolio.ShareProject;
 import org.hito.project.register.Project;
 import org.hito.project.register.ProjectAccess;
 import org.jspecify.annotations.Nullable;
@@ -52,6 +54,7 @@ class ProjectPage {
     private final TeamAccess team;
     private final GateRegister gates;
     private final ProjectPriorities priorities;
+    private final Portfolio portfolio;
 
     ProjectPage(
             ReadProject read,
@@ -64,7 +67,8 @@ class ProjectPage {
             HistoryLineGrouper historyLineGrouper,
             TeamAccess team,
             GateRegister gates,
-            ProjectPriorities priorities) {
+            ProjectPriorities priorities,
+            Portfolio portfolio) {
         this.read = read;
         this.access = access;
         this.spendings = spendings;
@@ -76,6 +80,7 @@ class ProjectPage {
         this.team = team;
         this.gates = gates;
         this.priorities = priorities;
+        this.portfolio = portfolio;
     }
 
     @GetMapping
@@ -101,6 +106,8 @@ class ProjectPage {
         model.addAttribute("receipts", receipts(project, spent.items()));
         model.addAttribute("late", access.seesWork(project) ? read.addedLater(project) : null);
         model.addAttribute("maySpend", commands.permits(RecordSpending.class, project));
+        model.addAttribute("listed", portfolio.of(project));
+        model.addAttribute("mayShare", commands.permits(ShareProject.class, project));
         return "dashboard/project";
     }
 
