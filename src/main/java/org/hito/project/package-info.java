@@ -13,6 +13,7 @@
             "council :: advisory",
             "council :: body",
             "council :: condition",
+            "council :: decision",
             "council :: item",
             "council :: round",
             "council :: rule",

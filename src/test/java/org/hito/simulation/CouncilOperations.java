@@ -222,7 +222,9 @@ final class CouncilOperations {
     private static Map<String, ?> priorities(Attempt attempt) {
         List<String> offered = attempt
                 .chamber
+                .client
                 .get(attempt.person(), attempt.fill("/forms/ask-to-choose?about={body}"))
+                .body()
                 .at("/schema/components")
                 .valueStream()
                 .filter(is("/key", "projects"))

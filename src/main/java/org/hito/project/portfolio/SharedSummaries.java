@@ -102,6 +102,22 @@ public class SharedSummaries {
                 .page(after, limit);
     }
 
+    /**
+     * The projects that a council can give priority to, with the largest need first.
+     *
+     * @param readable whether to leave out those that the current user may not read
+     */
+    List<SharedSummary> lackingMoney(UUID body, boolean readable) {
+        String sql = SELECT + """
+                WHERE p.initiative IN (SELECT id FROM initiative_view WHERE body = :body AND status <> 'CLOSED')
+                  AND f.to_finance > 0 AND %s AND %s ORDER BY f.to_finance DESC, p.reference
+                """.formatted(Exclusion.listed("p.initiative"), readable ? READABLE : "true");
+        return (readable ? bind(jdbc.sql(sql)) : jdbc.sql(sql))
+                .param("body", body)
+                .query(ROW)
+                .list();
+    }
+
     /** Sets the parameters of {@link #FOR_COUNCIL}, and of the conditions of {@link ProjectAccess}. */
     StatementSpec bind(StatementSpec statement) {
         UUID person = currentUser.person();

@@ -1,5 +1,6 @@
 package org.hito.project.portfolio.web;
 
+import org.hito.council.decision.ProjectPriorities;
 import org.hito.initiative.Initiatives;
 import org.hito.platform.Ids;
 import org.hito.project.portfolio.SharedSummaries;
@@ -15,10 +16,12 @@ class SummaryPages {
 
     private final SharedSummaries summaries;
     private final Initiatives initiatives;
+    private final ProjectPriorities priorities;
 
-    SummaryPages(SharedSummaries summaries, Initiatives initiatives) {
+    SummaryPages(SharedSummaries summaries, Initiatives initiatives, ProjectPriorities priorities) {
         this.summaries = summaries;
         this.initiatives = initiatives;
+        this.priorities = priorities;
     }
 
     @GetMapping("/projects/{id}/summary")
@@ -26,6 +29,7 @@ class SummaryPages {
         SharedSummary summary = summaries.readable(Ids.of(id, "problem.project-not-found"));
         model.addAttribute("summary", summary);
         model.addAttribute("initiativeName", initiatives.get(summary.initiative()).name());
+        model.addAttribute("priorities", priorities.of(summary.id()));
         return "project/summary";
     }
 }
