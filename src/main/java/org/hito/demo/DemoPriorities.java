@@ -21,7 +21,7 @@ import org.springframework.stereotype.Component;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Demo data: the council shares a sum among the four shared projects that lack the most, in a written vote. */
+/** Demo data: the council shares a sum among the three shared projects that lack the most, in a written vote. */
 @Component
 @Profile("demo")
 class DemoPriorities implements DemoFeature {
@@ -33,9 +33,9 @@ class DemoPriorities implements DemoFeature {
             "chair", List.of(1, 2, 3),
             "council1", List.of(1, 2),
             "council2", List.of(1, 2, 3),
-            "council3", List.of(2, 4),
+            "council3", List.of(2),
             "council4", List.of(1, 2, 3),
-            "council5", List.of(2, 3, 4),
+            "council5", List.of(2, 3),
             "council6", List.of(1)));
 
     private final DemoBodies bodies;
@@ -76,14 +76,14 @@ class DemoPriorities implements DemoFeature {
     }
 
     private void share() {
-        List.of("Energía Eléctrica", "Textil/Confección, Diseño y Moda")
+        List.of("Energía Eléctrica", "Tecnologías de la Información y las Comunicaciones")
                 .forEach(it -> runner.run(ShareExistingProjects.class, Target.of(initiatives.named(it))));
     }
 
     /** The sum is what the second and third projects lack, rounded up to ten million. */
     private void ask() {
         List<Choice.Option> largest =
-                projects.offered(bodies.council()).stream().limit(4).toList();
+                projects.offered(bodies.council()).stream().limit(3).toList();
         long needed = largest.subList(1, 3).stream()
                 .mapToLong(it -> Objects.requireNonNull(it.amount()))
                 .sum();

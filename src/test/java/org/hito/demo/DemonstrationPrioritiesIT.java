@@ -28,7 +28,7 @@ class DemonstrationPrioritiesIT {
 
         String vote = Answer.of(mvc, 200, get("/api/rounds/" + round).with(as.person("chair")));
 
-        assertThat(JsonPath.<List<String>>read(vote, "$.choice.options[:3].standing"))
+        assertThat(JsonPath.<List<String>>read(vote, "$.choice.options[*].standing"))
                 .as(vote)
                 .containsExactly("DOES_NOT_FIT", "CHOSEN", "CHOSEN");
     }
