@@ -76,7 +76,7 @@ class DemoPriorities implements DemoFeature {
     }
 
     private void share() {
-        List.of("Energía Eléctrica", "Tecnologías de la Información y las Comunicaciones")
+        List.of("Turismo de Negocios, Ferias y Convenciones", "Tecnologías de la Información y las Comunicaciones")
                 .forEach(it -> runner.run(ShareExistingProjects.class, Target.of(initiatives.named(it))));
     }
 
