@@ -6,15 +6,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
-import org.hito.command.Commands;
-import org.hito.command.Target;
 import org.hito.council.round.BallotContent;
 import org.hito.council.round.RoundList;
 import org.hito.council.round.ballot.CastBallot;
 import org.hito.council.round.roll.ProjectCandidates;
 import org.hito.council.rule.Choice;
 import org.hito.demo.DatedActions.Action;
-import org.hito.project.portfolio.ShareExistingProjects;
 import org.hito.workflow.task.command.FormCommands;
 import org.springframework.context.annotation.Profile;
 import org.springframework.stereotype.Component;
@@ -39,8 +36,6 @@ class DemoPriorities implements DemoFeature {
             "council6", List.of(1)));
 
     private final DemoBodies bodies;
-    private final DemoInitiatives initiatives;
-    private final Commands runner;
     private final ProjectCandidates projects;
     private final FormCommands commands;
     private final RoundList rounds;
@@ -49,16 +44,12 @@ class DemoPriorities implements DemoFeature {
 
     DemoPriorities(
             DemoBodies bodies,
-            DemoInitiatives initiatives,
-            Commands runner,
             ProjectCandidates projects,
             FormCommands commands,
             RoundList rounds,
             CastBallot ballots,
             JsonMapper json) {
         this.bodies = bodies;
-        this.initiatives = initiatives;
-        this.runner = runner;
         this.projects = projects;
         this.commands = commands;
         this.rounds = rounds;
@@ -69,15 +60,9 @@ class DemoPriorities implements DemoFeature {
     @Override
     public List<Action> acts(LocalDate today) {
         LocalDate day = today.minusDays(4);
-        List<Action> acts = new ArrayList<>(
-                List.of(new Action("director", day.minusDays(1), this::share), new Action("chair", day, this::ask)));
+        List<Action> acts = new ArrayList<>(List.of(new Action("chair", day, this::ask)));
         BALLOTS.forEach((member, marks) -> acts.add(new Action(member, day.plusDays(1), () -> vote(marks))));
         return acts;
-    }
-
-    private void share() {
-        List.of("Turismo de Negocios, Ferias y Convenciones", "Tecnologías de la Información y las Comunicaciones")
-                .forEach(it -> runner.run(ShareExistingProjects.class, Target.of(initiatives.named(it))));
     }
 
     /** The sum is what the second and third projects lack, rounded up to ten million. */

@@ -2,7 +2,6 @@ package org.hito.assurance.search.web;
 
 import java.math.BigDecimal;
 import java.net.URI;
-import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.LocalDate;
 import java.util.HashMap;
@@ -33,6 +32,7 @@ import org.hito.project.decision.GateRegister;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 import org.springframework.ui.Model;
+import org.springframework.web.util.UriUtils;
 
 /**
  * Offers a sample as a workbook for the auditor: a sheet with the drawn rows and an empty column for her conclusion, and
@@ -174,7 +174,7 @@ class WorkingPaper {
                 .column("sample-among", _ -> among)
                 .column("sample-drawn", _ -> calendar.today())
                 .column("sample-link", it -> link("/audit/sample?of=%s&seed=%s&size=%s&from=%s&to=%s".formatted(
-                        it.subject().parameter(), URLEncoder.encode(it.seed(), StandardCharsets.UTF_8), it.size(), it.from(), it.to())))
+                        it.subject().parameter(), UriUtils.encode(it.seed(), StandardCharsets.UTF_8), it.size(), it.from(), it.to())))
                 .column("sample-method", _ -> ListExport.text(method));
     }
 

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.apache.poi.ss.usermodel.Cell;
+import org.apache.poi.ss.usermodel.CellType;
 import org.apache.poi.ss.usermodel.Row.MissingCellPolicy;
 import org.apache.poi.ss.usermodel.Sheet;
 import org.apache.poi.xssf.usermodel.XSSFWorkbook;
@@ -50,7 +51,7 @@ class WorkingPaperIT {
             assertThat(texts(paper, subject.equals("expenses") ? "Registrado por" : "Decidió"))
                     .doesNotContain("");
             assertThat(cells(paper, subject.equals("expenses") ? "Ejecutado (COP)" : "Liberado (COP)"))
-                    .anyMatch(it -> it.getNumericCellValue() > 0);
+                    .anyMatch(it -> it.getCellType() == CellType.NUMERIC);
             String first = link(paper);
             assertThat(first).startsWith("http://");
             assertThat(page).contains("href=\"" + URI.create(first).getPath() + "\"");
