@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.hito.command.Commands;
+import org.hito.council.decision.ProjectPriorities;
 import org.hito.document.DocumentView;
 import org.hito.document.Documents;
 import org.hito.finance.ledger.Spending;
@@ -52,6 +53,7 @@ class ProjectPage {
     private final HistoryLineGrouper historyLineGrouper;
     private final TeamAccess team;
     private final GateRegister gates;
+    private final ProjectPriorities priorities;
     private final Portfolio portfolio;
 
     ProjectPage(
@@ -65,6 +67,7 @@ class ProjectPage {
             HistoryLineGrouper historyLineGrouper,
             TeamAccess team,
             GateRegister gates,
+            ProjectPriorities priorities,
             Portfolio portfolio) {
         this.read = read;
         this.access = access;
@@ -76,6 +79,7 @@ class ProjectPage {
         this.historyLineGrouper = historyLineGrouper;
         this.team = team;
         this.gates = gates;
+        this.priorities = priorities;
         this.portfolio = portfolio;
     }
 
@@ -85,6 +89,7 @@ class ProjectPage {
         ProjectView view = addProjectToModel(project, model);
         model.addAttribute("way", GateProgress.of(view));
         model.addAttribute("gates", gates.of(project));
+        model.addAttribute("priorities", priorities.of(project.id()));
         model.addAttribute(
                 "steps", access.seesWork(project) ? nextSteps.ofProject(project.initiative(), project.id()) : null);
         PageOf<Spending> spent =
