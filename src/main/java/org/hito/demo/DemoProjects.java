@@ -145,7 +145,7 @@ class DemoProjects {
         ObjectNode storyAnswers = texts.answers(
                 form, Map.of(form, projectStory.proposal()), projectStory.words(), demoActionRunner.today());
         storyAnswers.put("shared", !Boolean.TRUE.equals(projectStory.unshared()));
-String repeats = projectStory.repeats();
+        String repeats = projectStory.repeats();
         if (storyAnswers.has(GROUP)) {
             storyAnswers.put(
                     GROUP,

@@ -21,7 +21,8 @@ import org.springframework.test.web.servlet.MockMvc;
 class DemonstrationPrioritiesIT {
 
     @Test
-    void theCouncilHasSharedASumAndSkippedItsLargestProject(@Autowired MockMvc mvc, @Autowired As as, @Autowired JdbcClient jdbc) {
+    void theCouncilHasSharedASumAndSkippedItsLargestProject(
+            @Autowired MockMvc mvc, @Autowired As as, @Autowired JdbcClient jdbc) {
         UUID round = jdbc.sql("""
                         SELECT r.id FROM council_round r JOIN council_item i ON i.id = r.item
                         WHERE i.title LIKE 'Prioridades para%'""").query(UUID.class).single();

@@ -8,7 +8,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import org.hito.testing.Answer;
-import org.hito.journey.DownloadedText;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.test.web.servlet.request.MockMvcRequestBuilders;
@@ -87,8 +86,8 @@ class SharedSummariesTest extends ProjectJourney {
 
     @Test
     void aSubmissionShowsNoLiveFiguresAndARecusedMemberGetsNoSummary() throws IOException {
-        String id = propose(
-                Map.of("name", of(NAME), "screeningCost", of(1_000), "executionEstimate", of(2_000_000_000L)));
+        String id =
+                propose(Map.of("name", of(NAME), "screeningCost", of(1_000), "executionEstimate", of(2_000_000_000L)));
         List.of("decide-gate", "screen-project", "decide-gate", "formulate-project")
                 .forEach(it -> next(id, it));
         share(id, false);
@@ -113,7 +112,14 @@ class SharedSummariesTest extends ProjectJourney {
 
     private String runningProject() {
         String id = propose(Map.of(
-                "name", of(NAME), "summary", of(DESCRIPTION), "bottleneck", of(BOTTLENECK), "screeningCost", of(20_000)));
+                "name",
+                of(NAME),
+                "summary",
+                of(DESCRIPTION),
+                "bottleneck",
+                of(BOTTLENECK),
+                "screeningCost",
+                of(20_000)));
         next(id, "decide-gate");
         spendOfProject(id, 7_654, PAYEE).must(201);
         return id;

@@ -148,7 +148,8 @@ class SmallProjectTest extends ProjectJourney {
                 .path("data");
 
         assertThat(small.propertyNames())
-                .containsExactlyInAnyOrder("shared", "name", "kind", "summary", "bottleneck", "amount", "result", "baseline", "target");
+                .containsExactlyInAnyOrder(
+                        "shared", "name", "kind", "summary", "bottleneck", "amount", "result", "baseline", "target");
         assertThat(full.path("executionEstimate").asInt()).isEqualTo(4_000_000);
         assertThat(page("director", "/projects/" + id + "/repeat")).contains("4000000");
         assertThat(page("director", "/projects/" + id + "/small-repetition?amount=5000000"))
@@ -161,10 +162,14 @@ class SmallProjectTest extends ProjectJourney {
         String silent = approved(1_000_000);
         String shared = id(propose("director", 1_000_000, Map.of("shared", true)));
 
-        assertThat(client.get("council1", "/api/initiatives/" + initiative + "/project-summaries").must(200).body().findValuesAsString("id"))
+        assertThat(client.get("council1", "/api/initiatives/" + initiative + "/project-summaries")
+                        .must(200)
+                        .body()
+                        .findValuesAsString("id"))
                 .contains(shared)
                 .doesNotContain(silent);
-        assertThat(page("director", "/initiatives/" + initiative + "/small-projects/new")).containsPattern("name=\"shared\"[^>]*checked");
+        assertThat(page("director", "/initiatives/" + initiative + "/small-projects/new"))
+                .containsPattern("name=\"shared\"[^>]*checked");
     }
 
     private String approved(long amount) {

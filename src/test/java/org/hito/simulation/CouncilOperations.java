@@ -220,8 +220,7 @@ final class CouncilOperations {
 
     /** There is no occasion unless the form offers two projects. */
     private static Map<String, ?> priorities(Attempt attempt) {
-        List<String> offered = attempt
-                .chamber
+        List<String> offered = attempt.chamber
                 .client
                 .get(attempt.person(), attempt.fill("/forms/ask-to-choose?about={body}"))
                 .body()

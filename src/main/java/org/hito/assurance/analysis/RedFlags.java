@@ -188,7 +188,10 @@ public class RedFlags {
                 + filter.clue.condition;
         String ordered = ranked
                 ? "SELECT * FROM (SELECT *, coalesce(%s, -1) AS rank FROM (%s) late) c WHERE %s ORDER BY rank DESC,"
-                        .formatted(filter.sort, found, cursor == null ? "true" : "rank < :rank OR rank = :rank AND " + OLDER)
+                        .formatted(
+                                filter.sort,
+                                found,
+                                cursor == null ? "true" : "rank < :rank OR rank = :rank AND " + OLDER)
                 : found + " ORDER BY";
         var sql = jdbc.sql(ordered + " c.at DESC, c.stream, c.seq DESC LIMIT :limit")
                 .param("clue", filter.clue.name())
@@ -217,7 +220,13 @@ public class RedFlags {
                             row.getString("day"),
                             firm == null ? null : new Firm(firm, row.getBoolean("registered")),
                             days == null ? null : new Delay(days, row.getBigDecimal("amount")),
-                            ranked ? Cursor.of(at, stream, seq, row.getBigDecimal("rank").toPlainString()) : Cursor.of(at, stream, seq));
+                            ranked
+                                    ? Cursor.of(
+                                            at,
+                                            stream,
+                                            seq,
+                                            row.getBigDecimal("rank").toPlainString())
+                                    : Cursor.of(at, stream, seq));
                 })
                 .list();
         return PageOf.cut(rows, limit, Row::cursor).with(this::found);

@@ -23,7 +23,11 @@ public class ProjectPriorities {
 
     /** @param round null unless the current user may open the vote */
     public record Result(
-            String council, LocalDate day, Choice.Option option, Priorities.Rank rank, @Nullable UUID round) {}
+            String council,
+            LocalDate day,
+            Choice.Option option,
+            Priorities.Rank rank,
+            @Nullable UUID round) {}
 
     private final JdbcClient jdbc;
     private final RoundList rounds;
@@ -31,7 +35,8 @@ public class ProjectPriorities {
     private final Bodies bodies;
     private final CommunityCalendar calendar;
 
-    ProjectPriorities(JdbcClient jdbc, RoundList rounds, RoundAccess access, Bodies bodies, CommunityCalendar calendar) {
+    ProjectPriorities(
+            JdbcClient jdbc, RoundList rounds, RoundAccess access, Bodies bodies, CommunityCalendar calendar) {
         this.jdbc = jdbc;
         this.rounds = rounds;
         this.access = access;

@@ -160,7 +160,9 @@ class ChoiceForms {
         if (ticked > Choice.MOST_OPTIONS) {
             return List.of(new FieldError("projects", "max", Map.of("kind", "choice", "limit", Choice.MOST_OPTIONS)));
         }
-        return ticked < 2 ? List.of(new FieldError("projects", "min", Map.of("kind", "choice", "limit", 2))) : List.of();
+        return ticked < 2
+                ? List.of(new FieldError("projects", "min", Map.of("kind", "choice", "limit", 2)))
+                : List.of();
     }
 
     private static List<FieldError> optionErrors(Answers answers) {

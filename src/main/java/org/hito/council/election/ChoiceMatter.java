@@ -77,7 +77,8 @@ class ChoiceMatter implements MatterHandler {
         Priorities priorities = count.result().priorities();
         if (priorities != null) {
             for (int option : priorities.options(it -> it != Standing.WITHDRAWN)) {
-                UUID project = Objects.requireNonNull(count.choice().option(option).project());
+                UUID project =
+                        Objects.requireNonNull(count.choice().option(option).project());
                 projects.ranked(event.item(), project, priorities.rank(option));
             }
         }

@@ -152,7 +152,8 @@ public class RoundAccess implements DossierRestrictions {
             for (int marked : ballot.chosen()) {
                 if (conflict.subject().equals(choice.option(marked).project())) {
                     throw new StateConflict(
-                            "problem.recused-from-project", choice.option(marked).name());
+                            "problem.recused-from-project",
+                            choice.option(marked).name());
                 }
             }
         }

@@ -91,7 +91,8 @@ public record Priorities(List<Rank> ranks, long used, long left) {
         if (first.isEmpty() || cost(choice, first) > left) {
             return List.of();
         }
-        List<Integer> others = fitting.stream().filter(it -> !first.contains(it)).toList();
+        List<Integer> others =
+                fitting.stream().filter(it -> !first.contains(it)).toList();
         return Stream.concat(first.stream(), chosen(choice, others, List.of(), left - cost(choice, first)).stream())
                 .toList();
     }

@@ -5,6 +5,7 @@ import org.hito.audit.AuditLog;
 import org.hito.project.ProjectAuditEvents;
 import org.hito.project.register.Project;
 import org.hito.project.register.ProjectAuditWriter;
+import org.hito.project.register.ProjectPath;
 import org.hito.project.register.Projects;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;

@@ -97,19 +97,24 @@ public class Portfolio {
 
     /** The newest projects of every stage. It uses one statement, because planning takes longer than executing. */
     public List<BoardColumn> board(ProjectFilter filter) {
-        List<PortfolioRow> rows = bind(jdbc.sql("""
+        List<PortfolioRow> rows = bind(
+                        jdbc.sql("""
                         SELECT r.* FROM unnest(CAST(:stages AS text[])) AS asked (stage)
                         CROSS JOIN LATERAL (%s AND %s = asked.stage ORDER BY p.proposed_at DESC, p.id DESC LIMIT %d) r
                         ORDER BY r.proposed_at DESC, r.id DESC
-                        """.formatted(SELECT + ProjectList.conditions(filter), ProjectList.STAGE, CARDS + 1)), filter)
-                .param("stages", Stream.of(ProjectStage.values()).map(Enum::name).toArray(String[]::new))
+                        """.formatted(SELECT + ProjectList.conditions(filter), ProjectList.STAGE, CARDS + 1)),
+                        filter)
+                .param(
+                        "stages",
+                        Stream.of(ProjectStage.values()).map(Enum::name).toArray(String[]::new))
                 .query(ROW)
                 .list();
         return Stream.of(ProjectStage.values()).map(it -> column(it, rows)).toList();
     }
 
     private static BoardColumn column(ProjectStage stage, List<PortfolioRow> rows) {
-        List<PortfolioRow> cards = rows.stream().filter(it -> it.stage() == stage).toList();
+        List<PortfolioRow> cards =
+                rows.stream().filter(it -> it.stage() == stage).toList();
         return new BoardColumn(stage, cards.subList(0, Math.min(CARDS, cards.size())), cards.size() > CARDS);
     }
 

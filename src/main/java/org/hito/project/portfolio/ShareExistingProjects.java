@@ -13,7 +13,8 @@ import org.hito.project.register.Projects;
 /** Shares the summaries of an initiative's projects at once. A project that its team chose not to share stays as it is. */
 @CommandRoute(
         name = "share-existing-projects",
-        summary = "Share the summaries of all projects of an initiative for which nobody has answered whether to share them",
+        summary =
+                "Share the summaries of all projects of an initiative for which nobody has answered whether to share them",
         page = "/initiatives/{id}/projects/sharing",
         back = "/initiatives/{id}/projects",
         notice = "project.sharing.existing.done")

@@ -71,7 +71,8 @@ class SharedProjectCandidates implements ProjectCandidates {
     @Override
     public void ranked(Item item, UUID id, Priorities.Rank rank) {
         Project project = projects.get(id);
-        Map<String, String> about = Map.of("path", "/projects/" + id, "matter", item.subject().toString());
+        Map<String, String> about =
+                Map.of("path", "/projects/" + id, "matter", item.subject().toString());
         for (Priorities.Standing earlier : Priorities.Standing.values()) {
             notifications.withdraw(NOTICE + earlier, project.initiative(), about);
         }

@@ -7,6 +7,7 @@ import org.hito.audit.AuditLog;
 import org.hito.platform.CurrentUser;
 import org.hito.platform.problem.StateConflict;
 import org.hito.project.ProjectAuditEvents;
+import org.hito.project.portfolio.ProjectSharing;
 import org.hito.project.register.Project;
 import org.hito.project.register.ProjectAnswers;
 import org.hito.project.register.ProjectAuditWriter;
@@ -29,7 +30,7 @@ public class ProposeProject {
 
     private static final String SHARED = "shared";
 
- private final Projects projects;
+    private final Projects projects;
     private final WorkingGroups groups;
     private final ProjectAnswers answers;
     private final Processes processes;
@@ -44,7 +45,8 @@ public class ProposeProject {
             ProjectAnswers answers,
             Processes processes,
             AuditLog auditLog,
-            CurrentUser currentUser, ProjectSharing sharing,
+            CurrentUser currentUser,
+            ProjectSharing sharing,
             ShortPathLimit limit) {
         this.projects = projects;
         this.groups = groups;

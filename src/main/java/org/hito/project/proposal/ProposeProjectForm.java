@@ -35,7 +35,8 @@ public record ProposeProjectForm(
         BigDecimal closingEstimate,
         String strategicFit,
         String firmsInterest,
-        @Nullable String group, @Nullable Boolean shared) {
+        @Nullable String group,
+        @Nullable Boolean shared) {
 
     /** A promised result. */
     public record Row(String result, String indicator, BigDecimal baseline, BigDecimal target) {

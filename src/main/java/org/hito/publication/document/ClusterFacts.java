@@ -55,6 +55,15 @@ record ClusterFacts(
         Map<AllowedAnswers, Answers> approved = new HashMap<>(steps);
         approved.values().removeIf(it -> it.approval().pending());
         return new ClusterFacts(
-                initiative, approved, milestones, participants, published, plan, planApproval, pledged, projects, today);
+                initiative,
+                approved,
+                milestones,
+                participants,
+                published,
+                plan,
+                planApproval,
+                pledged,
+                projects,
+                today);
     }
 }

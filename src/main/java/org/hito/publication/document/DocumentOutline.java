@@ -28,7 +28,8 @@ record DocumentOutline(ClusterFacts facts, DocumentText text, MapDrawings maps) 
         }
         for (Chapter chapter : chapters) {
             boolean afterLongContents = chapter.equals(chapters.get(0)) && sections >= LONG_CONTENTS;
-            blocks.addAll(chapter.blocks(text, afterLongContents || chapter.key().equals(ProjectsChapter.KEY)));
+            blocks.addAll(
+                    chapter.blocks(text, afterLongContents || chapter.key().equals(ProjectsChapter.KEY)));
         }
         return blocks;
     }

@@ -310,7 +310,8 @@ class RedFlagsTest {
                 .param("id", project)
                 .param("days", dueIn)
                 .param("stream", "initiative:" + stage.initiative())
-                .update();        return project;
+                .update();
+        return project;
     }
 
     private void lateGate(int days, int released) {
@@ -327,7 +328,8 @@ class RedFlagsTest {
                     get("/api/audit/clues?clue=LATE&limit=1&sort=" + sort + (after.isEmpty() ? "" : "&after=" + after))
                             .with(as.person(auditor)));
             JsonPath.<List<Map<String, Number>>>read(page, mine(".delay"))
-                    .forEach(it -> delays.add(it.get("days") + ":" + it.get("amount").longValue()));
+                    .forEach(it ->
+                            delays.add(it.get("days") + ":" + it.get("amount").longValue()));
             after = (String) JsonPath.<Map<String, Object>>read(page, "$").get("next");
         }
         return delays;

@@ -142,11 +142,8 @@ public final class GrowingPages {
                         ONE + "/directory?" + then,
                         "/bodies/{council}/members",
                         ONE));
-        pages.put(
-                "chair",
-                List.of("/", "/initiatives", "/decisions", "/minutes", PROJECTS, "/lately", COMMONEST, ONE));
-        pages.put(
-                "council1", List.of("/", "/inbox", "/councils", "/decisions", "/calendar", PROJECTS, "/conditions"));
+        pages.put("chair", List.of("/", "/initiatives", "/decisions", "/minutes", PROJECTS, "/lately", COMMONEST, ONE));
+        pages.put("council1", List.of("/", "/inbox", "/councils", "/decisions", "/calendar", PROJECTS, "/conditions"));
         pages.put("secretary", List.of("/", "/inbox", "/minutes", "/cockpit/council", COMMONEST));
         pages.put("professional", List.of("/", PROJECTS, "/calendar", "/charges", "/cockpit", "/councils"));
         pages.put(

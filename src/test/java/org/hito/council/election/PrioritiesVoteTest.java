@@ -110,8 +110,11 @@ class PrioritiesVoteTest {
         assertThat(page(other.director(), "/inbox"))
                 .contains("El consejo priorizó «Feria andina», en el puesto 3")
                 .doesNotContain("Laboratorio", "Planta de agua");
-        client.refused(404, other.director(), get("/api/rounds/" + fixture.last(item).id()), null);
-        assertThat(read(other.director(), "/api/projects/" + fair).at("/budget/released").asLong())
+        client.refused(
+                404, other.director(), get("/api/rounds/" + fixture.last(item).id()), null);
+        assertThat(read(other.director(), "/api/projects/" + fair)
+                        .at("/budget/released")
+                        .asLong())
                 .isZero();
         assertThat(recordCheck.in(Set.of(AuditStream.body(council.body())), _ -> true))
                 .isEmpty();
@@ -198,7 +201,9 @@ class PrioritiesVoteTest {
         assertThat(page(other.director(), "/projects/" + fair))
                 .contains("Sin votos: no priorizado")
                 .doesNotContain("Puesto 1");
-        assertThat(page(other.director(), "/inbox")).contains("no recibió votos").doesNotContain("El consejo priorizó");
+        assertThat(page(other.director(), "/inbox"))
+                .contains("no recibió votos")
+                .doesNotContain("El consejo priorizó");
     }
 
     @Test

@@ -68,24 +68,28 @@ class PrioritiesTest {
             List<Integer> tied = result.options(TIED::equals);
             String as = "seed " + seed;
 
-            assertThat(result.used()).as(as).isEqualTo(cost(amounts, chosen.stream())).isEqualTo(sum - result.left());
+            assertThat(result.used())
+                    .as(as)
+                    .isEqualTo(cost(amounts, chosen.stream()))
+                    .isEqualTo(sum - result.left());
             assertThat(result.left()).as(as).isNotNegative();
-            assertThat(tied.isEmpty() || cost(amounts, tied.stream()) > result.left()).as(as).isTrue();
+            assertThat(tied.isEmpty() || cost(amounts, tied.stream()) > result.left())
+                    .as(as)
+                    .isTrue();
             for (int option = 1; option <= size; option++) {
                 int own = votes.get(option - 1);
                 long amount = amounts.get(option - 1);
                 long taken = cost(amounts, chosen.stream().filter(it -> votes.get(it - 1) >= own));
                 boolean stands = own > 0 && !withdrawn.contains(option);
                 Rank rank = result.rank(option);
-                boolean justified =
-                        switch (rank.standing()) {
-                            case CHOSEN -> stands && (tied.isEmpty() || own >= votes.get(tied.getFirst() - 1));
-                            case DOES_NOT_FIT -> stands && amount > sum - taken;
-                            case TIED -> stands && amount <= result.left() && own == votes.get(tied.getFirst() - 1);
-                            case AFTER_TIE -> stands && amount <= result.left() && own < votes.get(tied.getFirst() - 1);
-                            case NO_VOTES -> own == 0;
-                            case WITHDRAWN -> withdrawn.contains(option);
-                        };
+                boolean justified = switch (rank.standing()) {
+                    case CHOSEN -> stands && (tied.isEmpty() || own >= votes.get(tied.getFirst() - 1));
+                    case DOES_NOT_FIT -> stands && amount > sum - taken;
+                    case TIED -> stands && amount <= result.left() && own == votes.get(tied.getFirst() - 1);
+                    case AFTER_TIE -> stands && amount <= result.left() && own < votes.get(tied.getFirst() - 1);
+                    case NO_VOTES -> own == 0;
+                    case WITHDRAWN -> withdrawn.contains(option);
+                };
                 assertThat(justified).as(as + ", " + rank).isTrue();
                 assertThat(mirrored.rank(size + 1 - option))
                         .as(as)
@@ -102,7 +106,8 @@ class PrioritiesTest {
                 "places":1,"by":"MOST_VOTES","tie":"NOBODY","chairFrom":null}""";
         JsonMapper json = JsonMapper.shared();
 
-        assertThat(json.writeValueAsString(json.readValue(stored, Choice.class))).isEqualTo(stored);
+        assertThat(json.writeValueAsString(json.readValue(stored, Choice.class)))
+                .isEqualTo(stored);
     }
 
     private static long cost(List<Long> amounts, Stream<Integer> options) {

@@ -120,7 +120,9 @@ class PortfolioTest {
 
         money.markAsTrial();
 
-        assertThat(money.page("/projects")).contains(PageLimit.DEFAULT + 1 + " registros").doesNotContain(total);
+        assertThat(money.page("/projects"))
+                .contains(PageLimit.DEFAULT + 1 + " registros")
+                .doesNotContain(total);
     }
 
     @ParameterizedTest
@@ -134,7 +136,9 @@ class PortfolioTest {
         "SHORT, G4, ACTIVE, true"
     })
     void theDocumentNamesProjectsThatPassedTheirFirstRealGate(String path, String gate, String status, boolean named) {
-        money.setProject(project, "name = 'Sello propio', path = '%s', gate = '%s', status = '%s'".formatted(path, gate, status));
+        money.setProject(
+                project,
+                "name = 'Sello propio', path = '%s', gate = '%s', status = '%s'".formatted(path, gate, status));
         money.setProject(money.project(), "name = 'Plan reservado', gate = 'G3'");
 
         String document = money.page("/initiatives/" + money.stage.initiative() + "/document");

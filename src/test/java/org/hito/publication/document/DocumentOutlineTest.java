@@ -139,7 +139,8 @@ class DocumentOutlineTest {
 
         assertThat(all(Block.Picture.class))
                 .hasSize(3)
-                .allMatch(it -> it.drawing().description().startsWith("Exportaciones: de 312 millones de dólares a 358"));
+                .allMatch(
+                        it -> it.drawing().description().startsWith("Exportaciones: de 312 millones de dólares a 358"));
         assertThat(all(Block.Table.class).toList().getLast().rows())
                 .extracting(it -> it.cells().subList(1, 3))
                 .containsExactly(

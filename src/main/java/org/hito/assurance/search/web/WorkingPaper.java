@@ -166,15 +166,25 @@ class WorkingPaper {
                 .column("sample-id", Line::id)
                 .column("sample-conclusion", _ -> null);
         ListExport.offer(model, "sample-draw", List.of(criteria))
-                .column("sample-of", it -> ListExport.text("portfolio.audit.sample.of." + it.subject().parameter()))
+                .column(
+                        "sample-of",
+                        it -> ListExport.text(
+                                "portfolio.audit.sample.of." + it.subject().parameter()))
                 .column("sample-seed", SampleCriteria::seed)
                 .column("sample-size", SampleCriteria::size)
                 .column("sample-from", SampleCriteria::from)
                 .column("sample-to", SampleCriteria::to)
                 .column("sample-among", _ -> among)
                 .column("sample-drawn", _ -> calendar.today())
-                .column("sample-link", it -> link("/audit/sample?of=%s&seed=%s&size=%s&from=%s&to=%s".formatted(
-                        it.subject().parameter(), UriUtils.encode(it.seed(), StandardCharsets.UTF_8), it.size(), it.from(), it.to())))
+                .column(
+                        "sample-link",
+                        it -> link("/audit/sample?of=%s&seed=%s&size=%s&from=%s&to=%s"
+                                .formatted(
+                                        it.subject().parameter(),
+                                        UriUtils.encode(it.seed(), StandardCharsets.UTF_8),
+                                        it.size(),
+                                        it.from(),
+                                        it.to())))
                 .column("sample-method", _ -> ListExport.text(method));
     }
 

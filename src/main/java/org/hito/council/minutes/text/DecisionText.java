@@ -38,7 +38,9 @@ final class DecisionText {
         ChoiceCount choice = round.choice();
         List<String> sentences =
                 new ArrayList<>(outcome == null ? undecided() : choice == null ? motion(outcome) : election(choice));
-        if (choice != null && choice.choice().sum() == null && !choice.withdrawn().isEmpty()) {
+        if (choice != null
+                && choice.choice().sum() == null
+                && !choice.withdrawn().isEmpty()) {
             sentences.add(reason("council.choice.withdrawn", choice.choice().names(choice.withdrawn())));
         }
         if (round.secret()) {

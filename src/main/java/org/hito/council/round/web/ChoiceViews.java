@@ -27,7 +27,8 @@ public final class ChoiceViews {
             return null;
         }
         Choice choice = count.choice();
-        Priorities decided = round.end().outcome() == null ? null : count.result().priorities();
+        Priorities decided =
+                round.end().outcome() == null ? null : count.result().priorities();
         return new RoundView.ChoiceView(
                 IntStream.rangeClosed(1, choice.options().size())
                         .mapToObj(it -> new RoundView.OptionView(

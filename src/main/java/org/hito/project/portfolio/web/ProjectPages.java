@@ -132,7 +132,10 @@ class ProjectPages {
             rows = columns.stream().flatMap(it -> it.cards().stream()).toList();
         } else {
             table.filter(PageFilter.select("stage", "project.stage", ProjectStage.values(), "ProjectStage"))
-                    .empty("flag-3", homes == null ? "project.list.none" : "project.list.none.own", "project.list.none.text");
+                    .empty(
+                            "flag-3",
+                            homes == null ? "project.list.none" : "project.list.none.own",
+                            "project.list.none.text");
             if (others > 0) {
                 table.empty("project.list.none.shared");
             }
@@ -161,7 +164,8 @@ class ProjectPages {
                 .sql("name")
                 .searched()
                 .link(PortfolioRow::page)
-                .note(it -> Stream.of(detail(Details::reference).apply(it), acrossInitiatives ? it.initiativeName() : null)
+                .note(it -> Stream.of(
+                                detail(Details::reference).apply(it), acrossInitiatives ? it.initiativeName() : null)
                         .filter(Objects::nonNull)
                         .collect(Collectors.joining(" · ")))
                 .note(it -> it.trial() ? Exclusion.TRIAL : null);

@@ -28,7 +28,8 @@ class SummaryPages {
     String summary(@PathVariable String id, Model model) {
         SharedSummary summary = summaries.readable(Ids.of(id, "problem.project-not-found"));
         model.addAttribute("summary", summary);
-        model.addAttribute("initiativeName", initiatives.get(summary.initiative()).name());
+        model.addAttribute(
+                "initiativeName", initiatives.get(summary.initiative()).name());
         model.addAttribute("priorities", priorities.of(summary.id()));
         return "project/summary";
     }

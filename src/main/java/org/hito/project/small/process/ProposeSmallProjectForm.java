@@ -42,7 +42,8 @@ record ProposeSmallProjectForm(
         boolean confirmed,
         @Nullable List<ScopeConcern> scope,
         @Nullable String scopeExplanation,
-        @Nullable String group, @Nullable Boolean shared,
+        @Nullable String group,
+        @Nullable Boolean shared,
         @Nullable Boolean approve) {
 
     /**
