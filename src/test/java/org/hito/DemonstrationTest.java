@@ -186,7 +186,7 @@ class DemonstrationTest {
         assertThat(MinutesPdfText.normaliseWhitespace(MinutesPdfText.text(paper)))
                 .contains("Compra conjunta de conductores y aislantes", "Medido con las mismas empresas.")
                 .contains("Conviene fijar desde el principio quién paga el segundo año")
-                .contains("G4: Aprobado", "85.000.000 COP");
+                .contains("G4 · Aprobar el cierre: Aprobado", "85.000.000 COP");
         assertThat(client.bytes("auditor", path)).isEqualTo(paper);
         String open = client.get("auditor", "/api/projects?status=HELD")
                 .body()

@@ -52,6 +52,7 @@
             "project :: portfolio",
             "project :: proposal",
             "project :: register",
+"project :: small",
             "publication :: version",
             "request",
             "results :: base",

@@ -23,6 +23,7 @@
             "finance :: ledger",
             "finance :: period",
             "form",
+"form :: typed",
             "identity",
             "identity :: community",
             "initiative",

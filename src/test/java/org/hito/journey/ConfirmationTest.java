@@ -22,7 +22,7 @@ class ConfirmationTest extends ProjectJourney {
         String id = propose(Map.of("screeningCost", IntNode.valueOf(2_000_000)));
         String task = "/tasks/" + tasks("director", id).get(0).path("id").asString();
         assertThat(submitPage(422, task, "_confirmed", "", "decision", "KILL"))
-                .contains("Seguir adelante libera 2.000.000 pesos");
+                .contains("Seguir adelante autoriza 2.000.000 pesos");
 
         String question = submitPage(200, task, "_confirmed", "", "decision", "KILL", "grounds", GROUNDS);
         assertThat(question).contains(">Sin &quot;aliado");

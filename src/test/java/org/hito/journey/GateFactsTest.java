@@ -59,7 +59,7 @@ class GateFactsTest extends ProjectJourney {
                 .contains(
                         project(id).path("summary").asString(),
                         "¿Se financia la ejecución del proyecto?",
-                        "libera 60.000.000 pesos")
+                        "autoriza 60.000.000 pesos")
                 .containsSubsequence(
                         "Aportes comprometidos",
                         "1 COP",

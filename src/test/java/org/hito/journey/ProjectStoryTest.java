@@ -39,9 +39,9 @@ class ProjectStoryTest extends ProjectJourney {
 
         assertThat(story("director"))
                 .containsSubsequence(
-                        "Se devolvió el proyecto «Misión» en G0 · Idea. Motivo: «Falta decir para quién es»",
+                        "Se devolvió el proyecto «Misión» en el paso G0 · Aprobar la idea. Motivo: «Falta decir para quién es»",
                         "El proyecto «Feria» pasó a llamarse «Rueda».",
-                        "Se aprobó el proyecto «Misión» en G0 · Idea, y se liberaron 1.000 COP.",
+                        "El proyecto «Misión» superó el paso G0 · Aprobar la idea, y se autorizaron 1.000 COP.",
                         "El proyecto «Rueda» pasó a llamarse «Misión».")
                 .filteredOn(it -> it.contains("reabrió"))
                 .singleElement()

@@ -415,7 +415,7 @@ class WorkbookImportTest {
                                 .extracting(InvalidData.Error::message)
                                 .singleElement()
                                 .asString()
-                                .contains("liberaría dinero"));
+                                .contains("autorizaría dinero"));
     }
 
     private TestWorkbook smallPast() {

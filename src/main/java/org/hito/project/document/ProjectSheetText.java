@@ -70,7 +70,7 @@ public class ProjectSheetText implements TitleTemplates {
         for (Contribution it : contributions.ofProject(project.id())) {
             lines.add("• "
                     + projectTexts.text(
-                            "project.item.contribution", it.contributor(), it.amount(), it.purpose(), it.currency()));
+                            "project.item.contribution", it.contributor(), it.pledged(), it.purpose(), it.currency()));
         }
         lines.add(findings.forSubmission(project));
         return String.join("\n", lines);

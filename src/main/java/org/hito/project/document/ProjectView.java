@@ -116,7 +116,7 @@ public record ProjectView(
 
     /** What the listed contributions pledge in pesos. */
     public BigDecimal pledgedTotal() {
-        return total(ProjectContribution::amount);
+        return total(ProjectContribution::standing);
     }
 
     /** What has been received of them, in pesos. */
@@ -139,7 +139,11 @@ public record ProjectView(
     /** @param points the part of the weight that the rating earns */
     public record Criterion(String criterion, String rating, int weight, int points) {}
 
-    /** A current contribution to the project, with the amounts received and spent. */
+    /**
+     * A current contribution to the project, with the amounts received and spent.
+     *
+     * @param writtenOff null on older sheets
+     */
     @Schema(name = "Given")
     public record ProjectContribution(
             UUID id,
@@ -150,8 +154,13 @@ public record ProjectView(
             String currency,
             String description,
             ContributionStatus status,
-            BigDecimal received,
-            BigDecimal spent) {
+            BigDecimal received, BigDecimal spent, @Nullable BigDecimal writtenOff) {
+
+        /** The amount less its write-offs. */
+        public BigDecimal standing() {
+            return writtenOff == null ? amount : amount.subtract(writtenOff);
+        }
+
 
         static ProjectContribution of(Contribution it) {
             return new ProjectContribution(
@@ -163,8 +172,7 @@ public record ProjectView(
                     it.currency(),
                     it.purpose(),
                     it.status(),
-                    it.received(),
-                    it.spent());
+                    it.received(), it.spent(), it.writtenOff());
         }
     }
 

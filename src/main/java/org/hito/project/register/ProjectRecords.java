@@ -483,8 +483,8 @@ class ProjectRecords implements RecordDeclaration {
                         List.of(PROJECT),
                         List.of(ProjectPath.VARIABLE),
                         COPY,
-                        of("SELECT id AS project, initiative, nullif(path, 'FULL') AS \"projectPath\" FROM project"),
-                        (event, path) -> ProjectPath.SHORT.name().equals(path) ? path : Comparison.NOTHING),
+                        of("SELECT id AS project, initiative, path AS \"projectPath\" FROM project"),
+                        (event, path) -> path == null ? ProjectPath.FULL.name() : path),
                 new Comparison(PROJECT, BEGUN, List.of(PROJECT), List.of(AUTHOR, "proposedAt", GROUP), COPY, of("""
                                         SELECT id AS project, initiative, proposer AS actor, proposed_at AS "proposedAt", working_group AS "workingGroup"
                                         FROM project

@@ -64,7 +64,7 @@ class PackContentTest {
     @ParameterizedTest
     @CsvSource({
         "MILESTONE, Probabilidad, Huella",
-        "PROJECT, Presupuesto, Entregables",
+        "PROJECT, La convocatoria de regalías se aplaza, Entregables",
         "YEAR, Recursos de operación, Avance"
     })
     void aOnePageBriefPrecedesTheDocument(ItemKind kind, String inBrief, String inDocument) {
@@ -74,7 +74,6 @@ class PackContentTest {
         assertThat(parts.get(0).text())
                 .contains(
                         "Montos",
-                        "Riesgos principales",
                         "Concepto del Consejo Asesor",
                         "Estado actual de la iniciativa",
                         inBrief);

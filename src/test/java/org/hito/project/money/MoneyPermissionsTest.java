@@ -179,7 +179,7 @@ class MoneyPermissionsTest {
         String reason = Answer.of(
                 mvc,
                 200,
-                get("/api/audit/search?kind=access&words=supera los recursos liberados&about=" + project)
+                get("/api/audit/search?kind=access&words=supera los recursos autorizados&about=" + project)
                         .with(as.person(auditor)));
         assertThat(JsonPath.<List<String>>read(reason, "$.items[*].summary"))
                 .singleElement()
