@@ -52,7 +52,7 @@
             "project :: portfolio",
             "project :: proposal",
             "project :: register",
-"project :: small",
+            "project :: small",
             "publication :: version",
             "request",
             "results :: base",

@@ -23,7 +23,7 @@
             "finance :: ledger",
             "finance :: period",
             "form",
-"form :: typed",
+            "form :: typed",
             "identity",
             "identity :: community",
             "initiative",

@@ -140,6 +140,8 @@ class ProjectInBrowserIT {
             director.page.evaluate(
                     "document.querySelector('input[name=severalFirms]').removeAttribute('aria-required')");
             Answers.submit(director, COMPLETE);
+            assertThat(director.text()).contains("no podrá pasar de etapa", "Beneficia a varias empresas");
+            director.press("button:has-text('Confirmar y continuar')");
 
             director.open(task.formatted(one(open))).assertNoPageProblems();
             assertThat(director.page.locator("input[name=decision][value=GO]").count())

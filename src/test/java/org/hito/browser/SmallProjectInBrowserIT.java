@@ -2,7 +2,6 @@ package org.hito.browser;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.Map;
 import org.hito.browser.Visitor.Screen;
 import org.hito.testing.As;
 import org.hito.testing.AtDepth;
@@ -44,28 +43,20 @@ class SmallProjectInBrowserIT {
             enter(director, "amount", "4.000.000");
             director.press("button:has-text('Continuar')");
             director.assertNoPageProblems();
-            Map.of(
-                            "name",
-                            NAME,
-                            "summary",
-                            "Una jornada para diez ladrilleras",
-                            "bottleneck",
-                            "No documentan sus productos",
-                            "startsOn",
-                            today,
-                            "endsOn",
-                            today,
-                            "payers[0].contributor",
-                            "Cámara de la región",
-                            "result",
-                            "Empresas con ficha técnica",
-                            "baseline",
-                            "1",
-                            "target",
-                            "10")
-                    .forEach((field, text) -> enter(director, field, text));
+            enter(director, "name", NAME);
             director.page.selectOption("select[name=kind]", "TRAINING");
             entries++;
+            enter(director, "summary", "Una jornada para diez ladrilleras");
+            enter(director, "bottleneck", "No documentan sus productos");
+            enter(director, "startsOn", today);
+            enter(director, "endsOn", today);
+            director.page.click(".hf-steps li:nth-child(2) a");
+            enter(director, "payers[0].contributor", "Cámara de la región");
+            director.page.click(".hf-steps li:nth-child(3) a");
+            enter(director, "result", "Empresas con ficha técnica");
+            enter(director, "baseline", "1");
+            enter(director, "target", "10");
+            director.page.click(".hf-steps li:nth-child(4) a");
             tick(director, "confirmed");
             tick(director, "approve");
             director.press(COMPLETE);

@@ -502,7 +502,11 @@ class DemonstrationAuditTextIT {
                         "SELECT form, data FROM inbox_entry WHERE xmin::text::bigint <= (SELECT max(xmin::text::bigint) FROM demo_part)")
                 .query(row -> {
                     for (var field : json.readTree(row.getString("data")).properties()) {
-                        List<JsonNode> rows = field.getValue().valueStream().toList();
+                        // Vacant seats are empty rows.
+                        List<JsonNode> rows = field.getValue()
+                                .valueStream()
+                                .filter(it -> !it.isObject() || !it.isEmpty())
+                                .toList();
                         if (rows.size() > new HashSet<>(rows).size()) {
                             twice.add(row.getString("form") + ": " + field.getKey());
                         }

@@ -68,7 +68,7 @@ class GateSeparationOfDutiesTest extends ProjectJourney {
         String own = propose(Map.of());
         assertThat(project(own).path("may").valueStream())
                 .map(JsonNode::asString)
-                .containsExactly("decide-gate", "cancel");
+                .containsExactly("decide-gate", "cancel", "repeat");
         next(own, "decide-gate");
         String other = player.propose("professional", initiative, Map.of());
         next(other, "decide-gate");
@@ -87,7 +87,7 @@ class GateSeparationOfDutiesTest extends ProjectJourney {
         String project = propose(Map.of());
 
         assertThat(tasks("director", project)).isEmpty();
-        assertThat(project(project).path("may")).isEmpty();
+        assertThat(project(project).path("may").toString()).doesNotContain("decide-gate", "cancel");
         assertThat(project(project).path("decider").path("rule").asString()).isEqualTo("CHAIR");
         assertThat(page("director", "/projects/" + project))
                 .contains("Decide la presidencia del consejo")

@@ -149,7 +149,7 @@ class SmallProjectTest extends ProjectJourney {
 
         assertThat(small.propertyNames())
                 .containsExactlyInAnyOrder(
-                        "shared", "name", "kind", "summary", "bottleneck", "amount", "result", "baseline", "target");
+                        "name", "kind", "summary", "bottleneck", "amount", "result", "baseline", "target");
         assertThat(full.path("executionEstimate").asInt()).isEqualTo(4_000_000);
         assertThat(page("director", "/projects/" + id + "/repeat")).contains("4000000");
         assertThat(page("director", "/projects/" + id + "/small-repetition?amount=5000000"))
@@ -170,6 +170,20 @@ class SmallProjectTest extends ProjectJourney {
                 .doesNotContain(silent);
         assertThat(page("director", "/initiatives/" + initiative + "/small-projects/new"))
                 .containsPattern("name=\"shared\"[^>]*checked");
+    }
+
+    @Test
+    void thePageDeductsWriteOffsFromItsPledges() {
+        String id = approved(4_000_000);
+        String pledge = project(id).at("/contributions/0/id").asString();
+
+        client.post(
+                        "director",
+                        "/api/contributions/" + pledge + "/write-off",
+                        Map.of("amount", 1_250_000, "grounds", "La Cámara recortó su aporte"))
+                .must(200);
+
+        assertThat(page("director", "/projects/" + id)).containsSubsequence("Aportes comprometidos", "2.750.000 COP");
     }
 
     private String approved(long amount) {

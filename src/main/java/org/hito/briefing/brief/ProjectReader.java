@@ -143,7 +143,9 @@ class ProjectReader implements SubmissionReader {
         each(project.contributions())
                 .forEach(it -> values.addRow(
                         texts.get("project.contributions"),
-                        it.contributor(), texts.money(it.standing(), it.currency()), Objects.toString(it.description(), ""),
+                        it.contributor(),
+                        texts.money(it.standing(), it.currency()),
+                        Objects.toString(it.description(), ""),
                         texts.get("ContributionStatus." + it.status())));
         each(project.applications())
                 .forEach(it -> values.addRow(

@@ -31,13 +31,6 @@ public record GateProgress(List<GateStep> legs) {
      */
     public record GateStep(Gate gate, Place place, String status, ProjectView.@Nullable Decision last, int times) {}
 
-    /** Whether the project has come further than this gate. */
-    public boolean isBehind(GateStep leg) {
-        return legs.stream()
-                .anyMatch(it -> it.gate().compareTo(leg.gate()) > 0
-                        && (it.place() == Place.HERE || it.place() == Place.PASSED));
-    }
-
     /** Whether the project was cancelled, so that it will not reach the remaining gates. */
     public boolean stopped() {
         return legs.stream().anyMatch(it -> it.status().equals(ProjectStatus.KILLED.name()));

@@ -154,13 +154,14 @@ public record ProjectView(
             String currency,
             String description,
             ContributionStatus status,
-            BigDecimal received, BigDecimal spent, @Nullable BigDecimal writtenOff) {
+            BigDecimal received,
+            BigDecimal spent,
+            @Nullable BigDecimal writtenOff) {
 
         /** The amount less its write-offs. */
         public BigDecimal standing() {
             return writtenOff == null ? amount : amount.subtract(writtenOff);
         }
-
 
         static ProjectContribution of(Contribution it) {
             return new ProjectContribution(
@@ -172,7 +173,9 @@ public record ProjectView(
                     it.currency(),
                     it.purpose(),
                     it.status(),
-                    it.received(), it.spent(), it.writtenOff());
+                    it.received(),
+                    it.spent(),
+                    it.writtenOff());
         }
     }
 

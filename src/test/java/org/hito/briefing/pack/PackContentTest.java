@@ -72,11 +72,7 @@ class PackContentTest {
 
         assertThat(parts.get(0).pages()).isOne();
         assertThat(parts.get(0).text())
-                .contains(
-                        "Montos",
-                        "Concepto del Consejo Asesor",
-                        "Estado actual de la iniciativa",
-                        inBrief);
+                .contains("Montos", "Concepto del Consejo Asesor", "Estado actual de la iniciativa", inBrief);
         assertThat(parts.get(1).text()).contains(inDocument).doesNotContain("??");
     }
 

@@ -92,7 +92,7 @@ class ChairCandidatesTest {
         String minutes =
                 JsonPath.read(client.ok(secretary, get("/api/minutes?body=" + council.body()), null), "$.items[0].id");
         assertThat(client.ok(secretary, get("/api/minutes/" + minutes), null))
-                .contains("Se retiró la candidatura de member1 (Entidad 2)");
+                .contains("Se retiró de la votación la opción member1 (Entidad 2)");
         assertThat(chairNextMonth()).isEqualTo(members.get(2));
     }
 

@@ -90,7 +90,7 @@ class ModelContractTest {
     private static final Set<String> ROWS = Set.of("seats", "${reworkSteps.of(execution)}");
     private static final Set<String> COMPLETIONS = Set.of("${roundClosed.test(execution)}");
     private static final String FACTS = "round|checksMet|activityValidated|resolution|outcome|advised"
-            + "|gateOutcome|work|flagged|mustMet|decider|eligible|identityNeeded|admitted|moneyStopped|quartersLeft|choosing|founds|about|held|asksAgain|settled";
+            + "|gateOutcome|work|flagged|mustMet|decider|eligible|identityNeeded|admitted|moneyStopped|quartersLeft|choosing|founds|about|held|asksAgain|settled|projectPath";
     private static final String APPROVED = "${resolution == 'APPROVED' || resolution == 'APPROVED_WITH_CONDITIONS'}";
     private static final String REWORK_STEP = "UserTask_ReworkStep";
 
@@ -166,7 +166,7 @@ class ModelContractTest {
 
         assertThat(inAllProcesses("businessRuleTask"))
                 .extracting(task -> text(task, "documentation").replaceFirst(".*\\((.+)\\.dmn\\).*", "$1"))
-                .containsExactlyInAnyOrderElementsOf(decisions()
+                .hasSameElementsAs(decisions()
                         .map(ModelFile::id)
                         .filter(id -> !appliedByPages.contains(id))
                         .toList());

@@ -28,7 +28,7 @@ class ModelLanesTest {
             entry("Lane_Director", Set.of("director")),
             entry("Lane_Members", Set.of("seat")),
             entry("Lane_Owner", Set.of("owner")),
-            entry("Lane_ProjectTeam", Set.of("director,professional,group", "project-stage")),
+            entry("Lane_ProjectTeam", Set.of("director,professional,group", "project-stage", "project-short-stage")),
             entry(
                     "Lane_Team",
                     Set.of(

@@ -44,7 +44,7 @@ class ProjectShortStageModelTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"NONE,", "REVISE_IDEA, ReviseSmallProject", "REPORT_RESULTS, CloseSmallProject"})
+    @CsvSource({"NONE,", "REVISE_IDEA, ProposeSmallProject", "REPORT_RESULTS, CloseSmallProject"})
     void leadsToTheGateAfterAtMostOneForm(String work, @Nullable String step) {
         ProcessInstance stage = started(work);
         if (step != null) {
