@@ -83,19 +83,10 @@ class HistoryRedactor {
     private static final Set<String> ANSWERS = Set.of(
             "data", "before", "after", "inputs", "flags", "flagReasons", "answers", "unmet", "grounds", "evidence");
 
-    private static final Set<String> TASK_OF_PROJECT = Set.of(
-            "data",
-            "inputs",
-            "flags",
-            "flagReasons",
-            "answers",
-            "unmet",
-            "grounds",
-            "concept",
-            "payee",
-            "amount",
-            "evidence",
-            "project");
+    /** These name no project, but may give away its payers, partners or indicators. A council reads those in what is submitted to it. */
+    private static final Set<String> MAY_BE_OF_A_PROJECT =
+            Set.of("actor.identified", "actor.changed", "results.starting-point-frozen");
+
     private static final Set<String> OPINION = Set.of("text", "opinion", "grounds");
     private static final Set<String> BALLOT = Set.of(
             "vote",
@@ -263,9 +254,14 @@ class HistoryRedactor {
             if (data.containsKey("secretVotes") && closed.coverRound(String.valueOf(data.get("round")))) {
                 return without(entry, data, SECRET_VOTES);
             }
+            if (sight == Sight.BODY && MAY_BE_OF_A_PROJECT.contains(entry.event())) {
+                return withheld(entry);
+            }
             if (sight == Sight.BODY && ofUnknownProject(entry, data)) {
-                return without(
-                        entry, data, entry.event().startsWith("task.") ? TASK_OF_PROJECT : data.keySet(), Map.of());
+                // The reference names the form.
+                return entry.event().startsWith("task.")
+                        ? withheld(entry, entry.event(), null)
+                        : emptied(entry, entry.event(), null, Map.of());
             }
             if (sight == Sight.BODY && isWorkOnProject(entry, data)) {
                 // the council reads the submitted project on its frozen project sheet
@@ -313,8 +309,7 @@ class HistoryRedactor {
         }
 
         /**
-         * Whether the entry, from any module, is about a project that was not submitted to the user. Of a task only its
-         * existence is shown; of other entries, nothing.
+         * Whether the entry, from any module, is about a project that was not submitted to the user.
          */
         private boolean ofUnknownProject(HistoryEntry entry, Map<String, @Nullable Object> data) {
             return (data.get("project") != null || isWorkOnProject(entry, data))
@@ -498,6 +493,11 @@ class HistoryRedactor {
     }
 
     private static HistoryEntry withheld(HistoryEntry entry, String event, @Nullable String reference) {
+        return emptied(entry, event, reference, Map.of(WITHHELD, true));
+    }
+
+    private static HistoryEntry emptied(
+            HistoryEntry entry, String event, @Nullable String reference, Map<String, @Nullable Object> data) {
         return new HistoryEntry(
                 entry.stream(),
                 entry.seq(),
@@ -507,7 +507,7 @@ class HistoryRedactor {
                 event,
                 reference,
                 Map.of(),
-                Map.of(WITHHELD, true),
+                data,
                 entry.hash());
     }
 

@@ -172,7 +172,7 @@ class GateFactsTest extends ProjectJourney {
                 .containsSubsequence("5 COP comprometidos", "Solicitado, sin adjudicar", "1.200.000.000");
         assertThat(page("director", "/projects/" + id))
                 .containsSubsequence("Solicitado, sin adjudicar", "1.200.000.000");
-        assertThat(page("council1", "/projects/" + id)).doesNotContain("1.200.000.000");
+        assertThat(page("council1", "/projects/" + id)).doesNotContain("Gobernación");
         vote(id, "APPROVE");
         assertThat(decisions("director", id).get(0).at("/facts/pledged").asInt())
                 .isEqualTo(5);
@@ -184,8 +184,6 @@ class GateFactsTest extends ProjectJourney {
         String id = propose(Map.of("executionEstimate", of(3_410_000_000L)));
         formulate(id);
         vote(id, "RETURN");
-        next(id, "screen-project");
-        next(id, "decide-gate");
         next(id, "formulate-project", Map.of("amount", of(999_000_000)));
 
         assertThat(project(id).path("macro").asBoolean(true)).isFalse();
@@ -202,8 +200,6 @@ class GateFactsTest extends ProjectJourney {
         String id = propose(MACRO);
         formulate(id);
         vote(id, "RETURN");
-        next(id, "screen-project");
-        next(id, "decide-gate");
         // Hides the return while the gate is routed, because Hito 0.6.0 ignored it.
         storeCouncilOutcome(id, "GO");
         next(id, "formulate-project", Map.of("amount", of(999_000_000)));

@@ -103,9 +103,9 @@ class ProjectJourneyTest extends InitiativeJourney {
         String id = propose("director", MACRO);
         workUntilTheCouncilHasIt(id);
         vote(id, "RETURN");
-        assertThat(standing(id)).containsExactly("SCREENING", "G1", "ACTIVE");
+        assertThat(standing(id)).containsExactly("FORMULATION", "G2", "ACTIVE");
 
-        workUntilTheCouncilHasIt(id);
+        work(id, "formulate-project");
         String round = player.newestRound(initiative);
         client.post("chair", "/api/rounds/" + round + "/adjourn", Map.of("grounds", "Falta el estudio de mercado"))
                 .must(200);
@@ -420,7 +420,7 @@ class ProjectJourneyTest extends InitiativeJourney {
         assertThat(forced.status()).isEqualTo(422);
         assertThat(forced.body().path("errors").get(0).path("code").asString()).isEqualTo("option");
 
-        complete("director", task, Map.of());
+        complete("director", task, Map.of("decision", of("RECYCLE")));
         assertThat(standing(id)).containsExactly("IDEA", "G0", "ACTIVE");
     }
 
@@ -444,7 +444,7 @@ class ProjectJourneyTest extends InitiativeJourney {
                 .isEmpty();
         assertThat(status("chair", id)).isEqualTo(404);
         assertThat(project(id).path("unmet")).hasSize(1);
-        complete("director", tasks("director", id).get(0), Map.of());
+        complete("director", tasks("director", id).get(0), Map.of("decision", of("RECYCLE")));
         assertThat(standing(id)).containsExactly("SCREENING", "G1", "ACTIVE");
     }
 

@@ -50,6 +50,7 @@ class SmallProjectTest extends ProjectJourney {
         spendOfProject(id, 1, "Aula Norte").must(409);
 
         next(id, "decide-gate", Map.of("decision", of("REWORK")));
+        assertThat(page("professional", task(id).substring("/api".length()))).contains("fue devuelto en el paso G2");
         complete(id, Map.of("amount", 3_000_000, "confirmed", true)).must(200);
         next(id, "decide-gate");
 
@@ -184,6 +185,62 @@ class SmallProjectTest extends ProjectJourney {
                 .must(200);
 
         assertThat(page("director", "/projects/" + id)).containsSubsequence("Aportes comprometidos", "2.750.000 COP");
+    }
+
+    @Test
+    void aCouncilFindsNothingOfAnUnsharedProjectInTheHistoryOrAmongTheActors() {
+        String id = id(propose(
+                "director",
+                4_000_000,
+                Map.of(
+                        "approve",
+                        true,
+                        "payers",
+                        List.of(Map.of("contributor", "Fundación Oculta", "kind", "SUPPORT_PRIVATE")))));
+        changeAmount(id);
+        complete(id, Map.of("confirmed", true, "approve", true)).must(200);
+        String home = "/initiatives/" + initiative;
+        String[] secrets = {
+            "Fundación Oculta",
+            "Ofertas costeadas",
+            "Taller de costeo",
+            "small-project",
+            "Ajustar la propuesta",
+            project(id).path("reference").asString()
+        };
+
+        assertThat(client.get("director", "/api" + home + "/history?limit=200")
+                        .must(200)
+                        .body()
+                        .toString())
+                .contains(secrets[0], secrets[1]);
+        assertThat(List.of(
+                        "/api" + home + "/history?limit=200",
+                        "/api" + home + "/actors",
+                        "/api/search?q=Oculta",
+                        "/api/events?initiative=" + initiative))
+                .allSatisfy(it -> assertThat(client.get("council1", it).raw().body())
+                        .as(it)
+                        .doesNotContain(secrets));
+        assertThat(List.of("/history?routine=true", "/story", "/actors", "/results"))
+                .allSatisfy(it -> assertThat(page("council1", home + it)).as(it).doesNotContain(secrets));
+    }
+
+    @Test
+    void aDraftIsNotMistakenForANewAmountAndFollowsItsProjectToTheFullForm() {
+        String home = "/initiatives/" + initiative;
+        String draft = "/api/forms/propose-small-project/draft?initiative=" + initiative;
+        client.put(
+                        "director",
+                        draft,
+                        Map.of("data", Map.of("name", "Taller que creció", "amount", 31_000_000, "result", "Ofertas")))
+                .must(204);
+
+        assertThat(page("director", home + "/small-projects/new?amount=12000000"))
+                .contains("Usted indicó 12.000.000 pesos", "suma 31.000.000");
+        assertThat(page("director", home + "/projects/new?amount=31000000"))
+                .contains("Taller que creció", "31.000.000")
+                .doesNotContain("Usted indicó");
     }
 
     private String approved(long amount) {

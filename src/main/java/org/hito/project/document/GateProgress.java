@@ -26,7 +26,7 @@ public record GateProgress(List<GateStep> legs) {
 
     /**
      * @param status the project's status at its current gate, or the outcome with which it passed an earlier gate
-     * @param last the latest decision at this gate, or null
+     * @param last the latest decision at this gate if it still holds, or null
      * @param times the number of decisions at this gate
      */
     public record GateStep(Gate gate, Place place, String status, ProjectView.@Nullable Decision last, int times) {}
@@ -63,7 +63,11 @@ public record GateProgress(List<GateStep> legs) {
             case HERE -> status.name();
             case AHEAD, SKIPPED -> "PENDING";
         };
-        return new GateStep(gate, place, shown, here.isEmpty() ? null : here.getLast(), here.size());
+        // An approval, hold or cancellation no longer holds at a gate that is open again.
+        boolean open = place != Place.PASSED && (place != Place.HERE || status == ProjectStatus.ACTIVE);
+        ProjectView.Decision last = here.isEmpty() ? null : here.getLast();
+        boolean outdated = open && last != null && last.decision() != GateOutcome.RECYCLE;
+        return new GateStep(gate, place, shown, outdated ? null : last, here.size());
     }
 
     private static Place place(Gate gate, Gate now, ProjectStatus status) {

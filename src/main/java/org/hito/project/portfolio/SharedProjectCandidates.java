@@ -14,6 +14,7 @@ import org.hito.council.rule.Choice;
 import org.hito.council.rule.Priorities;
 import org.hito.initiative.Initiatives;
 import org.hito.initiative.TeamRole;
+import org.hito.platform.text.Excerpts;
 import org.hito.project.register.Project;
 import org.hito.project.register.Projects;
 import org.hito.workflow.task.pending.InAppNotifications;
@@ -23,6 +24,7 @@ import org.springframework.stereotype.Component;
 @Component
 class SharedProjectCandidates implements ProjectCandidates {
 
+    private static final int NOTE_LENGTH = 200;
     private static final String NOTICE = "project.priority.";
 
     private final SharedSummaries summaries;
@@ -59,7 +61,7 @@ class SharedProjectCandidates implements ProjectCandidates {
                         named.getOrDefault(it.name(), 0L) > 1
                                 ? it.name() + " (" + homes.get(it.initiative()) + ")"
                                 : it.name(),
-                        homes.get(it.initiative()),
+                        homes.get(it.initiative()) + ". " + Excerpts.wholeWordsWithin(it.description(), NOTE_LENGTH),
                         null,
                         null,
                         it.id(),

@@ -45,6 +45,9 @@ public abstract class ProposalCommand
     /** The answers for a project of this amount. */
     protected abstract ObjectNode costing(BigDecimal amount, ObjectNode initial);
 
+    /** The budget that these answers add up to. */
+    protected abstract BigDecimal amountOf(ObjectNode answers);
+
     protected abstract Project propose(Initiative initiative, @Nullable Project repeated, FormInput input);
 
     /** Members of a working group propose without seeing the initiative, so only the permission hides it from outsiders. */
@@ -95,7 +98,7 @@ public abstract class ProposalCommand
 
     @Override
     public CommandFormLayout layout(CommandFormLayout standard, Initiative initiative, Model model) {
-        return support.forms().layout(standard, initiative);
+        return support.forms().warningOfOtherAmount(support.forms().layout(standard, initiative), this::amountOf);
     }
 
     @Override

@@ -1,5 +1,6 @@
 package org.hito.project.proposal;
 
+import jakarta.servlet.http.HttpServletRequest;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
@@ -8,6 +9,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.hito.command.Redirect;
 import org.hito.command.Target;
@@ -44,6 +46,7 @@ public class ProposalForms {
     private final People people;
     private final CurrentUser currentUser;
     private final ProjectTexts texts;
+    private final HttpServletRequest request;
 
     ProposalForms(
             ProjectAccess access,
@@ -51,13 +54,15 @@ public class ProposalForms {
             GateDeciders deciders,
             People people,
             CurrentUser currentUser,
-            ProjectTexts texts) {
+            ProjectTexts texts,
+            HttpServletRequest request) {
         this.access = access;
         this.initiativeAccess = initiativeAccess;
         this.deciders = deciders;
         this.people = people;
         this.currentUser = currentUser;
         this.texts = texts;
+        this.request = request;
     }
 
     public static @Nullable UUID group(@Nullable String answer) {
@@ -93,6 +98,14 @@ public class ProposalForms {
 
     public CommandFormLayout layout(CommandFormLayout standard, Initiative initiative) {
         return initiativeAccess.seesMoreThanName(initiative) ? standard : standard.back("/projects", initiative.name());
+    }
+
+    /** A draft keeps its own amount, so the page says if the user has just given another. */
+    CommandFormLayout warningOfOtherAmount(CommandFormLayout layout, Function<ObjectNode, BigDecimal> amountOf) {
+        Optional<BigDecimal> given = request.getMethod().equals("GET") ? amount(Target.of(request)) : Optional.empty();
+        return layout.warning(answers -> given.filter(it -> it.compareTo(amountOf.apply(answers)) != 0).stream()
+                .map(it -> texts.text("project.propose.other-amount", it, amountOf.apply(answers)))
+                .toList());
     }
 
     /** Opens the new project, and says who decides on it. */

@@ -4,10 +4,15 @@ import java.math.BigDecimal;
 import java.util.stream.Stream;
 import org.hito.command.CommandRoute;
 import org.hito.command.LocksInitiative;
+import org.hito.command.Target;
 import org.hito.initiative.Initiative;
 import org.hito.project.register.Project;
+import org.hito.project.register.ProjectModels;
+import org.hito.project.register.ShortPathLimit;
 import org.hito.workflow.task.command.CommandForm;
 import org.hito.workflow.task.command.FormInput;
+import org.hito.workflow.task.command.StartDrafts;
+import org.hito.workflow.task.form.TaskForms.PreparedForm;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
 import tools.jackson.databind.node.ObjectNode;
@@ -26,10 +31,14 @@ import tools.jackson.databind.node.ObjectNode;
 public class ProposeProjectStart extends ProposalCommand {
 
     private final ProposeProject proposeProject;
+    private final ShortPathLimit limit;
+    private final StartDrafts drafts;
 
-    ProposeProjectStart(Support support, ProposeProject proposeProject) {
+    ProposeProjectStart(Support support, ProposeProject proposeProject, ShortPathLimit limit, StartDrafts drafts) {
         super(support);
         this.proposeProject = proposeProject;
+        this.limit = limit;
+        this.drafts = drafts;
     }
 
     @Override
@@ -40,10 +49,33 @@ public class ProposeProjectStart extends ProposalCommand {
     /** What the other stages do not cost belongs to the execution. */
     @Override
     protected ObjectNode costing(BigDecimal amount, ObjectNode initial) {
-        BigDecimal execution = Stream.of("screeningCost", "formulationCost", "closingEstimate")
-                .map(it -> initial.path(it).asDecimal(BigDecimal.ZERO))
-                .reduce(amount, BigDecimal::subtract);
+        BigDecimal execution = amount.subtract(amountOf(initial.deepCopy().without("executionEstimate")));
         return initial.deepCopy().put("executionEstimate", execution.signum() > 0 ? execution : amount);
+    }
+
+    @Override
+    protected BigDecimal amountOf(ObjectNode answers) {
+        return Stream.of("screeningCost", "formulationCost", "executionEstimate", "closingEstimate")
+                .map(it -> answers.path(it).asDecimal(BigDecimal.ZERO))
+                .reduce(BigDecimal.ZERO, BigDecimal::add);
+    }
+
+    /** Takes over what the user wrote in the short form, if that was refused for its amount. */
+    @Override
+    public PreparedForm preselect(PreparedForm form, Initiative initiative, Target target) {
+        PreparedForm costed = super.preselect(form, initiative, target);
+        return drafts.readable(
+                        drafts.form(ProjectModels.SMALL_PROPOSAL, form.topic().about()))
+                .map(StartDrafts.DraftJson::data)
+                .filter(it -> !limit.allows(it.path("amount").asDecimal(BigDecimal.ZERO)))
+                .map(it -> costed.withAnswers(costed.data().deepCopy().setAll(carried(it))))
+                .orElse(costed);
+    }
+
+    private static ObjectNode carried(ObjectNode small) {
+        ObjectNode answers = small.deepCopy().retain("name", "kind", "summary", "bottleneck");
+        answers.putArray("results").add(small.deepCopy().retain("result", "baseline", "target"));
+        return answers;
     }
 
     @Override

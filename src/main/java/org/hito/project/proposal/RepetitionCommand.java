@@ -6,10 +6,12 @@ import org.hito.initiative.Initiative;
 import org.hito.platform.Permission;
 import org.hito.platform.problem.NotAllowed;
 import org.hito.project.register.Project;
+import org.hito.workflow.task.command.CommandFormLayout;
 import org.hito.workflow.task.command.FormCommand;
 import org.hito.workflow.task.command.FormInput;
 import org.hito.workflow.task.form.FormPrefill;
 import org.hito.workflow.task.form.TaskForms.PreparedForm;
+import org.springframework.ui.Model;
 import tools.jackson.databind.node.ObjectNode;
 
 /** The base of the two commands that start a proposal from an earlier project of the initiative. */
@@ -46,6 +48,11 @@ public abstract class RepetitionCommand implements FormCommand<Project, Project>
     @Override
     public PreparedForm preselect(PreparedForm form, Project earlier, Target target) {
         return proposal.preselect(form, initiative(earlier), target);
+    }
+
+    @Override
+    public CommandFormLayout layout(CommandFormLayout standard, Project earlier, Model model) {
+        return proposal.support.forms().warningOfOtherAmount(standard, proposal::amountOf);
     }
 
     @Override

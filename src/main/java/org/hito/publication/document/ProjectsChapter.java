@@ -24,9 +24,16 @@ record ProjectsChapter(List<SharedSummary> projects, DocumentText text) {
                             total("figure.project-budget", SharedSummary::budget),
                             total("figure.to-finance", SharedSummary::toFinance)))
                     .add(table())
-                    .note(text.get("projects.note", pesos(sum(SharedSummary::toFinance))));
+                    .note((need() + " " + text.get("projects.note")).strip());
         }
         return Chapter.of(KEY, section);
+    }
+
+    /** What remains to be financed, as a sentence. Empty if nothing does. */
+    String need() {
+        long lacking =
+                projects.stream().filter(it -> it.toFinance().signum() > 0).count();
+        return lacking == 0 ? "" : text.get("projects.need", pesos(sum(SharedSummary::toFinance)), lacking);
     }
 
     private List<Block> table() {

@@ -50,6 +50,7 @@ record SummaryPage(ClusterFacts facts, DocumentText text) {
                 .note(size.source().isEmpty() ? "" : text.get("source", SOURCE.of(size.source())))
                 .label(text.get("results"))
                 .figures(results)
+                .note(new ProjectsChapter(facts.projects(), text).need())
                 .label(text.get("summary.milestones"))
                 .add(milestones());
         return Stream.concat(Stream.of(page.heading(1, "", false)), page.blocks().stream())

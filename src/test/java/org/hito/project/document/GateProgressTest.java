@@ -40,6 +40,14 @@ class GateProgressTest {
     }
 
     @Test
+    void aReopenedGateDoesNotShowItsCancellation() {
+        assertThat(legs(Gate.G0, ProjectStatus.ACTIVE, decision(Gate.G0, GateOutcome.KILL))
+                        .getFirst()
+                        .last())
+                .isNull();
+    }
+
+    @Test
     void closedProjectHasPassedAllGates() {
         assertThat(legs(Gate.G4, ProjectStatus.CLOSED)).isNotEmpty().allMatch(it -> it.place() == Place.PASSED);
     }

@@ -3,6 +3,7 @@ package org.hito.council.round.web;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import java.time.LocalDate;
 import java.time.OffsetDateTime;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -255,7 +256,15 @@ public record RoundView(
             @Nullable LocalDate chairFrom,
             @Nullable Long sum,
             @Nullable Long used,
-            @Nullable Long left) {}
+            @Nullable Long left) {
+
+        /** The options by their place among the priorities, or else as on the ballot. */
+        public List<OptionView> ranked() {
+            return options.stream()
+                    .sorted(Comparator.comparing(OptionView::place, Comparator.nullsLast(Comparator.naturalOrder())))
+                    .toList();
+        }
+    }
 
     /**
      * @param votes null while the count is hidden

@@ -8,6 +8,7 @@ import org.hito.project.assessment.GateDecisions;
 import org.hito.project.decision.GateBriefs;
 import org.hito.project.document.ProjectTexts;
 import org.hito.project.register.GateDeciders;
+import org.hito.project.register.GateOutcome;
 import org.hito.project.register.GateRule;
 import org.hito.project.register.Project;
 import org.hito.project.register.ProjectModels;
@@ -85,9 +86,18 @@ class ProjectAside implements TaskAside {
 
     @Override
     public List<String> warnings(TaskFacts task) {
-        return isDecision(task)
-                ? formSupport.releaseBlockedReason(task).stream().toList()
-                : List.of();
+        if (isDecision(task)) {
+            return formSupport.releaseBlockedReason(task).stream().toList();
+        }
+        if (!ProjectModels.ALL.contains(task.process())) {
+            return List.of();
+        }
+        return decisions
+                .latest(ProjectKey.of(task))
+                .filter(it -> it.outcome() == GateOutcome.RECYCLE)
+                .map(it -> projectTexts.text("project.returned", text("Gate." + it.gate()), projectTexts.grounds(it)))
+                .stream()
+                .toList();
     }
 
     private static boolean isDecision(TaskFacts task) {

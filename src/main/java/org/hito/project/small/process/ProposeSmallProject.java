@@ -82,6 +82,11 @@ public class ProposeSmallProject extends ProposalCommand {
     }
 
     @Override
+    protected BigDecimal amountOf(ObjectNode answers) {
+        return answers.path("amount").asDecimal(BigDecimal.ZERO);
+    }
+
+    @Override
     protected Project propose(Initiative initiative, @Nullable Project repeated, FormInput input) {
         ProposeSmallProjectForm form = input.validate(
                 ProposeSmallProjectForm.class, it -> support.forms().checkGroup(initiative.id(), it));
