@@ -79,10 +79,10 @@ async function buildIfChanged(target, classPath) {
     assets.add(font, readFileSync(join(here, "node_modules", file)));
   }
   assets.add("symbols.ttf", readFileSync(SYMBOL_FONT));
-  for (const script of ["app.js", "diagram.js", "charts.js", "door.js", "door-worker.js"]) {
+  for (const script of ["app.js", "diagram.js", "charts.js", "door.js", "door-worker.js", "projector.js"]) {
     assets.add(script, await bundleScript(esbuild, join(here, "js", script)));
   }
-  for (const sheet of ["app.css", "diagram.css", "public.css"]) {
+  for (const sheet of ["app.css", "diagram.css", "public.css", "projector.css"]) {
     assets.add(sheet, await bundleStyle(esbuild, join(here, "css", sheet), assets, words));
   }
   for (const editor of ["process-editor", "form-editor", "table-editor"]) {

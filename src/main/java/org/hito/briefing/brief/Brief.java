@@ -1,5 +1,7 @@
 package org.hito.briefing.brief;
 
+import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 import java.util.List;
 import org.hito.council.comparison.NamedStep;
 import org.hito.council.comparison.ValueDifference;
@@ -10,17 +12,26 @@ import org.jspecify.annotations.Nullable;
  * The briefing that a council member reads before voting on a matter, in the reader's language and limited to what the
  * reader may see.
  *
- * @param summary amounts, gaps, risks, the advisers' opinion and the initiative's status, short enough for one page
+ * @param money amounts, applications for funding and changed figures
+ * @param findings gaps, risks, the advisers' opinion and the initiative's status
  * @param followUp the remarks and conditions of the previous decision, in full
  * @param changes the differences from the previous submission, except those that stand with a remark;
  *     null if there is none to compare with
  * @param revision what a revision changes in the strategy; null for other matters
+ * @param map the answers of the cluster's map; a missing node if the matter has none
  */
 public record Brief(
-        List<Section> summary,
+        List<Section> money, List<Section> findings,
         List<Section> followUp,
         @Nullable List<ValueDifference> changes,
-        @Nullable RevisionChanges revision) {
+        @Nullable RevisionChanges revision, List<Chart> charts, JsonNode map) {
+
+    /** @param whole the value of a full bar; zero if that is the largest value */
+    public record Chart(String title, List<Bar> bars, double whole) {}
+
+    /** @param text the value as it is written */
+    public record Bar(String label, double value, String text) {}
+
 
     /** @param warning whether it is highlighted */
     public record Section(String title, List<Line> lines, boolean warning) {
@@ -44,6 +55,11 @@ public record Brief(
         public static Line of(String label, String text) {
             return new Line(label, text, "");
         }
+    }
+
+    /** Short enough for one page. */
+    public List<Section> summary() {
+        return Stream.concat(money.stream(), findings.stream()).toList();
     }
 
     public boolean namesSteps() {

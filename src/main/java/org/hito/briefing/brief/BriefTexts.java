@@ -48,6 +48,10 @@ public class BriefTexts {
         return amounts.of(amount, currency);
     }
 
+    Brief.Bar bar(String label, BigDecimal amount, String currency) {
+        return new Brief.Bar(label, amount.doubleValue(), money(amount, currency));
+    }
+
     String pesos(@Nullable BigDecimal amount) {
         return amount == null ? "" : money(amount, "COP");
     }

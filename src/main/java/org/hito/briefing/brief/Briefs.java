@@ -1,5 +1,7 @@
 package org.hito.briefing.brief;
 
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.MissingNode;
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -89,23 +91,27 @@ public class Briefs {
         UUID initiative = item.initiative();
         if (initiative == null) {
             Previous previous = comparison.previous(item);
-            return brief(item, List.of(changedFigures(previous)), previous);
+            return brief(item, List.of(changedFigures(previous)), List.of(), previous, List.of(), MissingNode.getInstance());
         }
         Optional<Facts> facts = facts(item, initiative);
         Optional<Health> status =
                 Optional.ofNullable(health.of(List.of(initiative)).get(initiative));
         List<Line> amounts = new ArrayList<>(facts.map(Facts::amounts).orElse(List.of()));
-        if (item.kind() != ItemKind.PROJECT) {
-            status.ifPresent(it -> amounts.addAll(YearReader.yearOf(item)
-                    .map(year -> fundsOfYear(initiative, year))
-                    .orElseGet(() -> funds(it))));
+        List<Brief.Chart> charts = new ArrayList<>(facts.map(Facts::charts).orElse(List.of()));
+        if (item.kind() != ItemKind.PROJECT && status.isPresent()) {
+            for (Funds funds : YearReader.yearOf(item).map(it -> fundsOfYear(initiative, it)).orElseGet(() -> funds(status.get()))) {
+                amounts.add(line(funds));
+                if (facts.isPresent()) {
+                    charts.add(chart(funds));
+                }
+            }
         }
         Previous previous = facts.isPresent() ? facts.get().previous() : comparison.previous(item);
-        List<Section> summary = List.of(
+        List<Section> money = List.of(
                 section("brief.amounts", amounts),
                 section("funding.applications", applications(initiative, item.project())),
-                changedFigures(previous),
-                new Section(texts.get("brief.gaps"), facts.map(Facts::gaps).orElse(List.of())),
+                changedFigures(previous));
+ List<Section> findings = List.of(new Section(texts.get("brief.gaps"), facts.map(Facts::gaps).orElse(List.of())),
                 new Section(
                         texts.get("brief.counted"), facts.map(Facts::counted).orElse(List.of())),
                 new Section(
@@ -117,7 +123,7 @@ public class Briefs {
                         facts.map(it -> opinion(initiative, it, item.submittedAt()))
                                 .orElse(List.of())),
                 section("brief.status", status.map(this::status).orElse(List.of())));
-        return brief(item, summary, previous);
+        return brief(item, money, findings, previous, charts, facts.map(Facts::map).orElse(MissingNode.getInstance()));
     }
 
     /** All of them, because any one may decide the vote. */
@@ -138,12 +144,10 @@ public class Briefs {
         return lines.isEmpty() ? texts.get(keyIfEmpty) : lines.replace("\n", ", ");
     }
 
-    private Brief brief(Item item, List<Section> summary, @Nullable Previous previous) {
-        return new Brief(
-                filled(summary),
+    private Brief brief(Item item, List<Section> money, List<Section> findings, @Nullable Previous previous, List<Brief.Chart> charts, JsonNode map) { return new Brief(filled(money), filled(findings),
                 filled(previousDecisionSections.of(item, previous)),
                 previous == null ? null : previous.changes(),
-                revisions.of(item).orElse(null));
+                revisions.of(item).orElse(null), charts, revisions.map(item).orElse(map));
     }
 
     private Optional<Facts> facts(Item item, UUID initiative) {
@@ -159,28 +163,40 @@ public class Briefs {
         }
     }
 
-    private List<Line> funds(Health status) {
+    /** @param key of the sentence that states a known need */
+    private record Funds(String title, Health.Money money, String key) {}
+
+    private List<Funds> funds(Health status) {
         return status.money().stream()
-                .map(it -> funds(texts.get("brief.funds.title", it.currency()), it, "brief.funds.all"))
+                .map(it -> new Funds(texts.get("brief.funds.title", it.currency()), it, "brief.funds.all"))
                 .toList();
     }
 
     /** Until a plan is approved, the year's need is only the estimate of phase III, and the plan's own cost says more. */
-    private List<Line> fundsOfYear(UUID initiative, int year) {
+    private List<Funds> fundsOfYear(UUID initiative, int year) {
         FundingPeriod period = funding.of(initiative, year);
         return Health.Money.of(period.totals(), period.gap()).stream()
-                .map(it -> funds(
-                        texts.get("brief.funds.year", String.valueOf(year), it.currency()),
+                .map(it -> new Funds(texts.get("brief.funds.year", String.valueOf(year), it.currency()),
                         it,
                         period.planned() ? "brief.funds.needed" : "brief.funds"))
                 .toList();
     }
 
-    private Line funds(String title, Health.Money money, String key) {
-        return Line.of(
-                title,
+    private Brief.Chart chart(Funds funds) {
+        Health.Money money = funds.money();
+        List<Brief.Bar> bars = new ArrayList<>();
+        Optional.ofNullable(money.needed()).filter(_ -> !funds.key().equals("brief.funds"))
+                .ifPresent(it -> bars.add(texts.bar(texts.get("brief.chart.needed"), it, money.currency())));
+        bars.add(texts.bar(texts.get("brief.chart.pledged"), money.pledged(), money.currency()));
+        bars.add(texts.bar(texts.get("brief.chart.received"), money.received(), money.currency()));
+        return new Brief.Chart(funds.title(), bars, 0);
+    }
+
+    private Line line(Funds funds) {
+        Health.Money money = funds.money();
+        return Line.of(funds.title(),
                 texts.get(
-                        money.needed() != null ? key : "brief.funds",
+                        money.needed() != null ? funds.key() : "brief.funds",
                         texts.number(money.pledged()),
                         texts.number(money.received()),
                         texts.number(money.needed()),

@@ -1,5 +1,6 @@
 package org.hito.briefing.brief;
 
+import org.hito.creation.map.ClusterMap;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -96,7 +97,7 @@ class MilestoneReader implements SubmissionReader {
                 outdatedReviews(initiative, content),
                 texts.risks(data(content, "submit-milestone").path("risks")),
                 it -> it.phase() == item.phase(),
-                earlier != null && rounds.mayReadDocuments(earlier.item()) ? compare(earlier, content) : null));
+                earlier != null && rounds.mayReadDocuments(earlier.item()) ? compare(earlier, content) : null, List.of(), data(content, ClusterMap.FORM)));
     }
 
     /** Earlier releases froze a reopened milestone without the checks of its unchanged content. */

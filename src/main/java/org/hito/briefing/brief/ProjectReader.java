@@ -72,7 +72,7 @@ class ProjectReader implements SubmissionReader {
                                     .flatMap(it -> it)
                                     .toList(),
                             it -> project.equals(it.project()),
-                            previous(sheet, all));
+                            previous(sheet, all), List.of(funding(view)));
                 });
     }
 
@@ -93,6 +93,15 @@ class ProjectReader implements SubmissionReader {
                 Line.of(
                         texts.get("project.money.spent"),
                         texts.pesos(project.budget().spent())));
+    }
+
+    private Brief.Chart funding(ProjectView project) {
+        Stream<Brief.Bar> pledges = each(project.contributions())
+                .filter(it -> "COP".equals(it.currency()))
+                .map(it -> texts.bar(it.contributor(), it.standing(), it.currency()))
+                .sorted(Comparator.comparingDouble(it -> -it.value()));
+        Brief.Bar budget = texts.bar(texts.get("project.money.total"), project.budget().total(), "COP");
+        return new Brief.Chart(texts.get("brief.chart.funding"), Stream.concat(Stream.of(budget), pledges).toList(), 0);
     }
 
     private Stream<Line> warnings(ProjectSheet sheet) {

@@ -1,5 +1,7 @@
 package org.hito.briefing.brief;
 
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.MissingNode;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -34,17 +36,17 @@ interface SubmissionReader {
             List<Line> outdatedReviews,
             List<Line> risks,
             Predicate<OpinionRequest> consultation,
-            @Nullable Previous previous) {
+            @Nullable Previous previous, List<Brief.Chart> charts, JsonNode map) {
 
-        /** For a matter without method checks. */
+        /** For a matter without method checks or a map. */
         Facts(
                 List<Line> amounts,
                 List<Line> gaps,
                 List<Line> outdatedReviews,
                 List<Line> risks,
                 Predicate<OpinionRequest> consultation,
-                @Nullable Previous previous) {
-            this(amounts, gaps, List.of(), outdatedReviews, risks, consultation, previous);
+                @Nullable Previous previous, List<Brief.Chart> charts) {
+ this(amounts, gaps, List.of(), outdatedReviews, risks, consultation, previous, charts, MissingNode.getInstance());
         }
     }
 

@@ -93,8 +93,23 @@ class YearReader implements SubmissionReader {
                 List.of(),
                 SubmissionReader.outdated(year.steps()),
                 risks(year, document.kind()),
-                request -> sameKind.stream().anyMatch(it -> request.id().equals(it.request())),
-                previous);
+                request -> sameKind.stream().anyMatch(it -> request.id().equals(it.request())), previous, List.of(document.kind() == YearDocument.Kind.REPORT ? progress(year) : costs(year)));
+    }
+
+    private Brief.Chart progress(YearView year) {
+        List<Brief.Bar> bars = year.actions().stream()
+                .sorted(Comparator.comparingInt(YearAction::progress))
+                .map(it -> new Brief.Bar(it.name(), it.progress(), it.progress() + " %"))
+                .toList();
+        return new Brief.Chart(texts.get("brief.chart.progress"), bars, 100);
+    }
+
+    private Brief.Chart costs(YearView year) {
+        List<Brief.Bar> bars = year.actions().stream()
+                .flatMap(it -> Stream.ofNullable(it.money()).map(money -> texts.bar(it.name(), money, "COP")))
+                .sorted(Comparator.comparingDouble(it -> -it.value()))
+                .toList();
+        return new Brief.Chart(texts.get("brief.chart.costs"), bars, 0);
     }
 
     private static Optional<BigDecimal> cost(YearView year) {

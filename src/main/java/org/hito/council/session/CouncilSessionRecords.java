@@ -95,7 +95,7 @@ class CouncilSessionRecords implements RecordDeclaration {
                         CouncilAuditEvents.APOLOGIES_SENT,
                         CouncilAuditEvents.APOLOGIES_TAKEN_BACK,
                         CouncilAuditEvents.GUEST_INVITED,
-                        CouncilAuditEvents.GUEST_REMOVED,
+                        CouncilAuditEvents.GUEST_REMOVED, CouncilAuditEvents.ROOM_CLEARED,
                         CouncilAuditEvents.HAND_OBJECTED,
                         CouncilAuditEvents.ITEM_PROPOSED,
                         CouncilAuditEvents.NAMED_AGENDA_KEPT,

@@ -15,10 +15,12 @@ public class SessionWriter {
 
     private final JdbcTemplate jdbc;
     private final JsonMapper json;
+    private final ProjectionTable projection;
 
-    SessionWriter(JdbcTemplate jdbc, JsonMapper json) {
+    SessionWriter(JdbcTemplate jdbc, JsonMapper json, ProjectionTable projection) {
         this.jdbc = jdbc;
         this.json = json;
+        this.projection = projection;
     }
 
     public void add(Session session) {
@@ -75,6 +77,7 @@ public class SessionWriter {
 
     /** Opens an information-only item and stores how many seats are present. */
     public void openWithoutVote(UUID session, int number, int present) {
+ projection.show(session, number);
         jdbc.update(
                 "UPDATE council_session_point SET status = 'OPEN', present = ? WHERE session = ? AND number = ?",
                 present,
@@ -135,6 +138,9 @@ public class SessionWriter {
     }
 
     public void point(UUID session, int number, AgendaStatus status) {
+ if (status == AgendaStatus.OPEN) {
+ projection.show(session, number);
+}
         jdbc.update(
                 "UPDATE council_session_point SET status = ? WHERE session = ? AND number = ?",
                 status.name(),

@@ -1,5 +1,6 @@
 package org.hito.creation.map;
 
+import org.hito.platform.print.Drawing;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;
@@ -35,6 +36,13 @@ public class MapDrawings {
     /** The desired state for a template, or null if there is nothing to draw. */
     public @Nullable MapDrawing desired(JsonNode answers) {
         return of(answers, MapState.SHOULD_BE).orElse(null);
+    }
+
+    /** The desired state in large letters, or nothing if no component can be drawn. */
+    public Optional<Drawing> forSlide(JsonNode answers) {
+        return Optional.of(MapReader.read(answers))
+                .filter(it -> !it.components().isEmpty())
+                .map(it -> new SlideMapPainter(it, new MapTexts(messages, LocaleContextHolder.getLocale())).paint());
     }
 
     private Optional<MapDrawing> draw(JsonNode answers, MapState state, @Nullable MapFocus focus, boolean titled) {

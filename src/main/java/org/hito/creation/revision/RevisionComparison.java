@@ -1,5 +1,6 @@
 package org.hito.creation.revision;
 
+import tools.jackson.databind.JsonNode;
 import java.io.File;
 import java.util.List;
 import java.util.Map;
@@ -62,6 +63,15 @@ public class RevisionComparison implements FrozenDocumentRenderer {
     /** Empty for another kind of matter. */
     public Optional<RevisionChanges> of(Item item) {
         return submissions.of(item).flatMap(this::of);
+    }
+
+    /** The answers of the map that a matter proposes. Empty unless it revises the map. */
+    public Optional<JsonNode> map(Item item) {
+        return submissions.of(item).flatMap(submissions::content).stream()
+                .flatMap(it -> it.steps().stream())
+                .filter(it -> it.form().equals(ClusterMap.FORM))
+                .<JsonNode>map(RevisionContent.Step::data)
+                .findFirst();
     }
 
     /**

@@ -100,7 +100,7 @@ class ParticipantApi {
     @Operation(operationId = "actor_data", summary = "List the organisations that take part in an initiative")
     Register data(@PathVariable String id) {
         Initiative initiative = access.visible(Ids.ofInitiative(id));
-        List<RegisteredParticipant> participants = register.of(initiative.id());
+        List<RegisteredParticipant> participants = register.seenWith(access.sight(initiative), initiative.id());
         List<KindGroup> missing = ParticipantCount.of(participants).missing();
         Map<UUID, List<ContributionSummary>> given = contributionsByOrganisation(initiative);
         boolean team = access.sight(initiative) == Sight.TEAM;

@@ -18,6 +18,7 @@ import org.hito.audit.AuditLog;
 import org.hito.audit.AuditStream;
 import org.hito.organisation.OrganisationAuditEvents;
 import org.hito.platform.RequestCache;
+import org.hito.initiative.InitiativeAccess.Sight;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.stereotype.Component;
@@ -273,6 +274,13 @@ public class ParticipantRegister {
     /** All organisations in an initiative's register, by name. */
     public List<RegisteredParticipant> of(UUID initiative) {
         return RequestCache.read(new ParticipantsOf(initiative), () -> read(initiative));
+    }
+
+    /** A council does not read who only contributes, because that may be a project that it has not been shown. */
+    public List<RegisteredParticipant> seenWith(Sight sight, UUID initiative) {
+        return of(initiative).stream()
+                .filter(it -> !sight.submittedOnly() || it.standing() != Standing.CONTRIBUTOR)
+                .toList();
     }
 
     private record ParticipantsOf(UUID initiative) {}

@@ -32,6 +32,14 @@ public record Drawing(double width, double height, String description, List<Grou
         public Group(List<Shape> shapes, List<Label> labels) {
             this(shapes, labels, null, false);
         }
+
+        private Group scaled(double by) {
+            return new Group(
+                    shapes.stream().map(it -> new Shape(it.outline().scaled(by), it.fill(), it.stroke(), it.weight() * by, it.dash() * by)).toList(),
+                    labels.stream().map(it -> new Label(it.x() * by, it.y() * by, it.text(),
+                            new Lettering(it.lettering().size() * by, it.lettering().bold()), it.ink())).toList(),
+                    link, faded);
+        }
     }
 
     /**
@@ -91,7 +99,11 @@ public record Drawing(double width, double height, String description, List<Grou
         return groups.stream().anyMatch(it -> it.link() != null);
     }
 
+    public Drawing scaled(double factor) {
+        return new Drawing(width * factor, height * factor, description, groups.stream().map(it -> it.scaled(factor)).toList(), brand);
+    }
+
     public PaperDrawing onPaper() {
-        return PaperDrawing.of(this);
+        return PaperDrawing.of(this, PaperDrawing.scale(width, height));
     }
 }

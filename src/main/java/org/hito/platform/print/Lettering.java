@@ -61,6 +61,16 @@ public record Lettering(double size, boolean bold) {
         return List.copyOf(lines);
     }
 
+    /** Like {@link #wrap}, but what exceeds the lines is replaced by an ellipsis. */
+    public List<String> wrap(String text, double width, int mostLines) {
+        List<String> lines = new ArrayList<>(wrap(text, width));
+        if (lines.size() <= mostLines) {
+            return lines;
+        }
+        lines.set(mostLines - 1, wrap(lines.get(mostLines - 1), width - width("…")).getFirst() + "…");
+        return lines.subList(0, mostLines);
+    }
+
     private List<String> pieces(String word, double width) {
         List<String> pieces = new ArrayList<>();
         int start = 0;

@@ -1,5 +1,6 @@
 package org.hito.platform.print;
 
+import java.awt.geom.AffineTransform;
 import java.awt.geom.Path2D;
 import java.awt.geom.PathIterator;
 import java.awt.geom.Point2D;
@@ -76,6 +77,10 @@ public record Outline(List<Step> steps) {
                     Arrays.stream(values, 0, COORDINATES[type]).boxed().toList()));
         }
         return new Outline(List.copyOf(steps));
+    }
+
+    Outline scaled(double factor) {
+        return of(path().createTransformedShape(AffineTransform.getScaleInstance(factor, factor)));
     }
 
     /** The {@code d} attribute of an SVG path. */

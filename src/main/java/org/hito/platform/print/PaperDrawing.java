@@ -29,8 +29,7 @@ public record PaperDrawing(String size, String image, List<Text> texts) {
         return Math.min(1, Math.min(MOST_WIDTH / width, MOST_HEIGHT / height));
     }
 
-    static PaperDrawing of(Drawing drawing) {
-        double scale = scale(drawing.width(), drawing.height());
+    public static PaperDrawing of(Drawing drawing, double scale) {
         List<Drawing.Group> shapes = drawing.groups().stream()
                 .map(it -> new Drawing.Group(it.shapes(), List.of()))
                 .toList();

@@ -35,7 +35,9 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 @Import(SessionClient.class)
 public class CouncilFixture {
 
-    private final Community community;
+    private static final String SUMMARY = "Resumen para el consejo";
+
+private final Community community;
     private final JdbcClient jdbc;
     private final OpenItem openItem;
     private final Processes processes;
@@ -194,10 +196,10 @@ public class CouncilFixture {
     }
 
     private UUID ask(UUID body, UUID initiative, UUID director, int submission, List<String> parties) {
-        return ask(body, initiative, director, Phase.MOBILISATION, submission, parties);
+        return ask(body, initiative, director, Phase.MOBILISATION, submission, parties, SUMMARY);
     }
 
-    private UUID ask(UUID body, UUID initiative, UUID director, Phase phase, int submission, List<String> parties) {
+    private UUID ask(UUID body, UUID initiative, UUID director, Phase phase, int submission, List<String> parties, String text) {
         UUID opened = openItem.execute(new Question(
                 body,
                 MatterType.MILESTONE,
@@ -205,8 +207,7 @@ public class CouncilFixture {
                 phase,
                 initiative,
                 submission,
-                "M1 Actores movilizados",
-                "Resumen para el consejo",
+                "M1 Actores movilizados", text,
                 List.of(new ItemDocument("Expediente", "/initiatives", "00")),
                 parties,
                 director,
@@ -219,11 +220,13 @@ public class CouncilFixture {
     }
 
     /** Submits the milestone of another phase of the same initiative. */
-    public UUID submitMilestone(SubmittedMilestone council, Phase phase) {
+    public UUID submitMilestone(SubmittedMilestone council, Phase phase) { return submitMilestone(council, phase, SUMMARY); }
+
+ public UUID submitMilestone(SubmittedMilestone council, Phase phase, String text) {
         return as(
                 council.director(),
                 () -> community.inTransaction(
-                        () -> ask(council.body(), council.initiative(), council.director(), phase, 1, List.of())));
+                        () -> ask(council.body(), council.initiative(), council.director(), phase, 1, List.of(), text)));
     }
 
     /** Opens a strategic matter in the body, unrelated to any initiative. */

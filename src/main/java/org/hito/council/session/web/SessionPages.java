@@ -1,5 +1,7 @@
 package org.hito.council.session.web;
 
+import org.hito.council.session.projection.ProjectorPanels;
+import org.hito.platform.AsOfTime;
 import jakarta.servlet.http.HttpServletResponse;
 import java.time.Clock;
 import java.util.TreeMap;
@@ -41,6 +43,7 @@ class SessionPages {
     private final Clock clock;
     private final SessionAgendaSection agenda;
     private final RecordedHands recordedHands;
+    private final ProjectorPanels projector;
 
     SessionPages(
             SessionAccess access,
@@ -52,7 +55,7 @@ class SessionPages {
             SessionOfficers officers,
             Clock clock,
             SessionAgendaSection agenda,
-            RecordedHands recordedHands) {
+            RecordedHands recordedHands, ProjectorPanels projector) {
         this.access = access;
         this.views = views;
         this.attendance = attendance;
@@ -63,6 +66,7 @@ class SessionPages {
         this.clock = clock;
         this.agenda = agenda;
         this.recordedHands = recordedHands;
+        this.projector = projector;
     }
 
     @GetMapping
@@ -77,6 +81,7 @@ class SessionPages {
         model.addAttribute("advisory", bodies.get(session.body()).advisory());
         agenda.addTo(model, session, meeting);
         model.addAttribute("myHands", recordedHands.mine(session));
+ model.addAttribute("projector", AsOfTime.read() == null ? projector.of(access.context(session)) : null);
         if (meeting.may("move")) {
             model.addAttribute(
                     "shortNotice", bodies.get(session.body()).rule().shortNotice() && access.chairs(session.body()));

@@ -119,7 +119,7 @@ class ParticipantPages {
     /** Returns the rows, and adds the rest of the page to the model. */
     private List<ParticipantRow> load(String id, Model model) {
         Initiative initiative = access.visible(Ids.ofInitiative(id));
-        List<RegisteredParticipant> registered = register.of(initiative.id());
+        List<RegisteredParticipant> registered = register.seenWith(access.sight(initiative), initiative.id());
         List<Enrolment> proposals = enrolments.of(initiative.id());
         InitiativeFrame frame = frames.of(initiative);
         model.addAttribute("initiative", frame);
