@@ -72,6 +72,12 @@ public class InitiativeAccess {
     public static final String SEES_ANY =
             "(:audit OR cardinality(:bodies) > 0 OR cardinality(:teams) > 0 OR :manyTeams)";
 
+    /** The condition that the current user sees the work in progress of {@code initiative i}, as its team and auditors do. */
+    public static final String WORK_SEEN = """
+            (:audit OR i.id = ANY (:teams) OR :manyTeams
+              AND EXISTS (SELECT 1 FROM hito_past.team_today t WHERE t.initiative = i.id AND t.person = :person OFFSET 0))
+            """;
+
     private final Initiatives initiatives;
     private final Team team;
     private final People people;

@@ -24,7 +24,8 @@ class OrganisationList {
         this.table = table;
     }
 
-    SqlSource<Organisation> source(OrganisationFilter filter) {
+    /** @param contributors whether an initiative's filter also finds those that only contribute to it */
+    SqlSource<Organisation> source(OrganisationFilter filter, boolean contributors) {
         String digits = filter.text().replaceAll("[.\\s-]", "");
         String name = ClusterParticipant.normalised(NameNormaliser.typedWithoutLegalForm(filter.text()));
         String longest = SearchPatterns.longest(name);
@@ -44,7 +45,7 @@ class OrganisationList {
                                         : " AND lower(municipality) = lower(:municipality)")
                                 + (filter.initiative() == null
                                         ? ""
-                                        : " AND EXISTS (SELECT 1 FROM actor a WHERE a.organisation = o.id AND a.initiative = :initiative)")
+                                        : " AND EXISTS (SELECT 1 FROM actor a WHERE a.organisation = o.id AND a.initiative = :initiative AND " + (contributors ? "true" : ParticipantTable.NO_MERE_CONTRIBUTOR) + ")")
                                 + (filter.taxId() == null ? "" : " AND id = CAST(:numbered AS uuid)"),
                         OrganisationTable::row)
                 .param("words", SearchPatterns.all(name))

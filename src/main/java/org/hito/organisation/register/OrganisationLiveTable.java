@@ -17,7 +17,7 @@ public final class OrganisationLiveTable {
                 .filteredBy("""
                         EXISTS (SELECT 1 FROM actor a JOIN initiative_view i ON i.id = a.initiative
                                 WHERE a.organisation = it.id AND i.id = :initiative AND %s)
-                        """.formatted(InitiativeAccess.SEEN));
+                        """.formatted(ParticipantTable.SEEN));
     }
 
     static LiveTable of(Organisations organisations) {

@@ -206,6 +206,11 @@ class OrganisationTable {
 
     private record TakesPart(UUID organisation) {}
 
+    boolean doesMoreThanContribute(UUID organisation, UUID initiative) {
+        return jdbc.sql("SELECT EXISTS (SELECT 1 FROM actor a WHERE a.organisation = ? AND a.initiative = ? AND " + ParticipantTable.NO_MERE_CONTRIBUTOR + ")")
+                .params(organisation, initiative).query(Boolean.class).single();
+    }
+
     /** The organisation's values for the audit log. */
     static Map<String, @Nullable Object> facts(Organisation it) {
         Map<String, @Nullable Object> facts = new LinkedHashMap<>();

@@ -138,9 +138,9 @@ public class Organisations implements SubjectLoader<Organisation> {
     /** Empty if the filter names an initiative that the reader may not see. */
     public Optional<SqlSource<Organisation>> source(OrganisationFilter filter) {
         requireReader();
-        return filter.initiative() != null && seen(List.of(filter.initiative())).isEmpty()
-                ? Optional.empty()
-                : Optional.of(list.source(filter));
+        return filter.initiative() == null
+ ? Optional.of(list.source(filter, true))
+ : seen(List.of(filter.initiative())).stream().findFirst().map(it -> list.source(filter, !access.sight(it).submittedOnly()));
     }
 
     /** The filter options for the current user. */
@@ -246,7 +246,9 @@ public class Organisations implements SubjectLoader<Organisation> {
 
     /** The initiatives in which it participates and that the current user sees. */
     public List<Initiative> initiatives(Organisation organisation) {
-        return seen(table.initiatives(organisation.id()));
+        return seen(table.initiatives(organisation.id())).stream()
+ .filter(it -> !access.sight(it).submittedOnly() || table.doesMoreThanContribute(organisation.id(), it.id()))
+ .toList();
     }
 
     /** All of its initiatives, for the organisation's own users. */

@@ -66,7 +66,7 @@ public class ParticipantSearch {
 
     private List<Found> read(String text, String which, String order, String way, UUID[] few, int limit) {
         return access.bind(
-                        jdbc.sql(FOUND.formatted(InitiativeAccess.SEES_ANY, which, order, InitiativeAccess.SEEN, way)))
+                        jdbc.sql(FOUND.formatted(InitiativeAccess.SEES_ANY, which, order, ParticipantTable.SEEN, way)))
                 .param("few", few)
                 .param("begin", NameNormaliser.of(text))
                 .param("words", SearchPatterns.all(text))

@@ -1,5 +1,6 @@
 package org.hito.organisation.register;
 
+import org.hito.initiative.InitiativeAccess;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -15,6 +16,12 @@ import org.springframework.stereotype.Component;
 /** SQL access to an initiative's participants and commitments. A dropped commitment stays in the table, but is not listed. */
 @Component
 class ParticipantTable {
+
+    /** The condition that {@code actor a} does more than contribute. Councils read only those. */
+    static final String NO_MERE_CONTRIBUTOR = "(a.joined OR NOT EXISTS (SELECT 1 FROM actor_standing s WHERE s.actor = a.id AND s.standing = 'CONTRIBUTOR'))";
+
+    /** The condition that the current user may read that {@code actor a} is in the register of {@code initiative i}. */
+    static final String SEEN = "(%s AND (%s OR %s))".formatted(InitiativeAccess.SEEN, NO_MERE_CONTRIBUTOR, InitiativeAccess.WORK_SEEN);
 
     private static final Rows<Commitment> COMMITMENT = Rows.of(Commitment.class);
     private static final Rows<ClusterParticipant> PARTICIPANT = Rows.of(ClusterParticipant.class);
