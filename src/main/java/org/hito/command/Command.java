@@ -25,6 +25,11 @@ public interface Command<S, R> {
         return Permission.granted();
     }
 
+    /** False if an {@link Irreversible} button or input command would lose nothing now, so that its page does not ask. */
+    default boolean needsConfirmation(S subject) {
+        return true;
+    }
+
     /** Sentences about this subject and input that the confirmation of an {@link Irreversible} command adds to its general effect. */
     default List<String> consequences(S subject, Target target) {
         return List.of();

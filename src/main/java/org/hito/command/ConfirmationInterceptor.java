@@ -66,6 +66,9 @@ class ConfirmationInterceptor implements HandlerInterceptor, WebMvcConfigurer {
                     Target target = route.target(request);
                     S subject = command.subjects().find(target);
                     command.command().permission(subject).require();
+                    if (!command.command().needsConfirmation(subject)) {
+                        return null;
+                    }
                     return page(new Confirmation(
                                     key,
                                     command.subjects().title(subject),

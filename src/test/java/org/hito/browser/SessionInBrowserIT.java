@@ -88,7 +88,6 @@ class SessionInBrowserIT {
                             session.substring("/sessions/".length())))
                     .isEqualTo(6);
             secretary.open(session).tap("form[action$='/items/1/count'] button");
-            secretary.tap("#ask button[value=yes]");
             secretary.tap("form[action$='/items/2/open'] button");
             secretary.assertNoPageProblems();
             secretary.tap("form[action$='/items/2/count'] button");

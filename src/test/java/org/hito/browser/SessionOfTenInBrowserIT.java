@@ -219,7 +219,7 @@ class SessionOfTenInBrowserIT {
         Visitor visitor = phone(secretary).tap("a[href$='/items/" + point + "/hands']");
         visitor.page.locator("select[name=everybody]").selectOption("APPROVE");
         visitor.tap("button[name=_action][value=complete]");
-        count(secretary, point);
+        visitor.tap("form[action$='/items/" + point + "/count'] button");
     }
 
     private void count(UUID person, int point) {

@@ -335,6 +335,7 @@ class RequestApprovalsTest extends ReleaseTestBase {
                         .orElseThrow()
                         .path("number")
                         .asInt();
+        send(403, secretary, point + "/unanimous-hands", Map.of());
         send(200, secretary, point + "/open", Map.of());
         Map<String, Object> hands =
                 Map.of("data", Map.of("hands", Collections.nCopies(seats, Map.of("vote", "APPROVE"))));

@@ -111,6 +111,9 @@ final class SessionOperations {
                     .where("point", WAITING)
                     .grounds(),
             showOfHands().with(it -> Map.of("data", Map.of("everybody", "APPROVE"))),
+            during("/items/{point}/unanimous-hands")
+                    .where("point", WAITING.or(OPEN).and(is("/heard", "false")))
+                    .weight(3),
             disputed(showOfHands()).weight(4).essential(),
             consent()
                     .then(post("/rounds/{round}/consent/objection")

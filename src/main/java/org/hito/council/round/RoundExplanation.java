@@ -15,15 +15,33 @@ public final class RoundExplanation {
     }
 
     /**
-     * The sentences that explain the outcomes still possible, or the result. Pages, the REST API, the history and minutes
-     * all show them.
+     * The sentences that explain the outcomes still possible, or the result. The history, proofs and minutes show
+     * them.
      */
     public List<RuleMessage> sentences() {
         return sentences(round.secrecy().countIsSealed());
     }
 
-    /** @param sealed whether the count is hidden from the user */
-    public List<RuleMessage> sentences(boolean sealed) {
+    /**
+     * The same for pages and the REST API. In a session, they call only missing people a lack of quorum, and not the
+     * votes that those present have yet to cast. The audit log and the minutes keep the words of the rule.
+     *
+     * @param sealed whether the count is hidden from the user
+     */
+    public List<RuleMessage> forReader(boolean sealed) {
+        return sentences(sealed).stream()
+                .map(it -> round.call().inSession() && it.key().equals("council.tally.quorum.missing") ? inRoom(it) : it)
+                .toList();
+    }
+
+    private RuleMessage inRoom(RuleMessage missingVotes) {
+        int absent = round.tally().quorumNeeded() - PresenceQuorum.of(round);
+        return absent > 0
+                ? RuleMessage.of("council.tally.quorum.absent", absent)
+                : new RuleMessage("council.tally.votes-missing", missingVotes.arguments());
+    }
+
+    private List<RuleMessage> sentences(boolean sealed) {
         Round.End end = round.end();
         return switch (end.status()) {
             case OPEN ->

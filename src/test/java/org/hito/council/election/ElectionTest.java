@@ -86,6 +86,7 @@ class ElectionTest {
         assertThat(fixture.last(item).open())
                 .as("the last vote could still tie")
                 .isTrue();
+        client.refused(409, council.chair(), post(session + "/items/1/unanimous-hands"), null);
         String hands = client.ok(
                 council.chair(),
                 post(session + "/items/1/show-of-hands"),

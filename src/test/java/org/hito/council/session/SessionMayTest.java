@@ -45,6 +45,8 @@ class SessionMayTest {
             GROUNDS,
             "show-of-hands",
             hands("APPROVE", "APPROVE", "APPROVE"),
+            "unanimous-hands",
+            "{}",
             "count",
             "{}",
             "objections",

@@ -133,7 +133,7 @@ public class RoundViews implements ApiView<Round, RoundView> {
     /** Nothing can be decided any more where the quorum is out of reach. */
     private List<RuleMessage> possible(Round round, boolean sealed) {
         RuleMessage missing = RemainingVotes.missing(round);
-        return missing == null ? round.explanation().sentences(sealed) : List.of(missing);
+        return missing == null ? round.explanation().forReader(sealed) : List.of(missing);
     }
 
     private RoundView view(

@@ -1,10 +1,15 @@
 package org.hito.council.session.proceedings;
 
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
 import java.util.Objects;
+import java.util.UUID;
 import org.hito.command.ButtonCommand;
 import org.hito.command.CommandRoute;
 import org.hito.command.Irreversible;
 import org.hito.command.None;
+import org.hito.command.Redirect;
 import org.hito.command.SubjectLoader;
 import org.hito.command.Target;
 import org.hito.council.item.ItemTitles;
@@ -26,12 +31,15 @@ import org.hito.council.session.ShownHand;
 import org.hito.platform.Permission;
 import org.hito.platform.problem.NotAllowed;
 import org.hito.platform.problem.StateConflict;
+import org.springframework.context.MessageSource;
+import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.core.annotation.Order;
 
 /**
  * The command that ends the open agenda item of a council session and counts its votes, if it has a vote. The chair may
  * do so at any time, unless the vote is secret. The secretary, and the chair in a secret vote, must wait until everyone
  * present has voted. The secretary must also wait while a member disputes how their raised hand was recorded.
+ * The page asks first only if a vote is missing or disputed, or the quorum is lost.
  */
 @Order(4)
 @CommandRoute(
@@ -53,6 +61,8 @@ public class CountPoint implements ButtonCommand<PointContext, None>, SubjectLoa
     private final AgendaVoteTransfers voteTransfers;
     private final PointContext.Loader points;
     private final ItemTitles titles;
+    private final ResultNotice resultNotice;
+    private final MessageSource texts;
 
     CountPoint(
             SessionAccess access,
@@ -62,7 +72,9 @@ public class CountPoint implements ButtonCommand<PointContext, None>, SubjectLoa
             SessionAuditWriter auditLog,
             AgendaVoteTransfers voteTransfers,
             PointContext.Loader points,
-            ItemTitles titles) {
+            ItemTitles titles,
+            ResultNotice resultNotice,
+            MessageSource texts) {
         this.access = access;
         this.rounds = rounds;
         this.writer = writer;
@@ -71,6 +83,8 @@ public class CountPoint implements ButtonCommand<PointContext, None>, SubjectLoa
         this.voteTransfers = voteTransfers;
         this.points = points;
         this.titles = titles;
+        this.resultNotice = resultNotice;
+        this.texts = texts;
     }
 
     @Override
@@ -87,15 +101,44 @@ public class CountPoint implements ButtonCommand<PointContext, None>, SubjectLoa
         return round == null || sessionRoles.chairs()
                 ? voting
                 : voting.unless(!round.allPresentVoted(), () -> new NotAllowed("problem.votes-missing"))
-                        .unless(
-                                context.point().hands().stream().anyMatch(hand -> contested(round, hand)),
-                                () -> new StateConflict("problem.objection-open"));
+                        .unless(contested(round, context.point()), () -> new StateConflict("problem.objection-open"));
     }
 
     @Override
     public None execute(PointContext context) {
         count(context.session(), context.point());
         return None.NONE;
+    }
+
+    @Override
+    public boolean needsConfirmation(PointContext context) {
+        Round round = context.roles().voting();
+        return round != null && (!round.tally().quorum() || !losses(round, context.point()).isEmpty());
+    }
+
+    @Override
+    public List<String> consequences(PointContext context, Target target) {
+        Round round = context.roles().voting();
+        return round == null ? List.of() : losses(round, context.point());
+    }
+
+    private List<String> losses(Round round, AgendaPoint point) {
+        Locale locale = LocaleContextHolder.getLocale();
+        List<String> losses = new ArrayList<>();
+        if (!round.allPresentVoted()) {
+            Object[] missing = {round.silentSeats().size()};
+            losses.add(texts.getMessage("council.session.count.missing", missing, locale));
+        }
+        if (contested(round, point)) {
+            losses.add(texts.getMessage("council.session.count.objected", null, locale));
+        }
+        return losses;
+    }
+
+    @Override
+    public Redirect redirect(PointContext context, None result, Redirect standard) {
+        UUID round = context.point().round();
+        return round == null ? standard : resultNotice.of(round, standard);
     }
 
     @Override
@@ -134,6 +177,10 @@ public class CountPoint implements ButtonCommand<PointContext, None>, SubjectLoa
         } else {
             rounds.count(Objects.requireNonNull(point.round()));
         }
+    }
+
+    private static boolean contested(Round round, AgendaPoint point) {
+        return point.hands().stream().anyMatch(hand -> contested(round, hand));
     }
 
     /** Whether the member objected to this hand and has not voted otherwise since. */

@@ -80,9 +80,14 @@ public class OpenPoint implements InputCommand<PointContext, SessionTextRequest,
     /** The API accepts a body and ignores it. */
     @Override
     public None execute(PointContext context, SessionTextRequest input, InputCheck check) {
+        takeUp(context);
+        return None.NONE;
+    }
+
+    /** The caller has locked the session and checked the permission. */
+    void takeUp(PointContext context) {
         open(context.session(), context.point());
         process.pointTaken(context.session().id());
-        return None.NONE;
     }
 
     @Override
@@ -92,7 +97,7 @@ public class OpenPoint implements InputCommand<PointContext, SessionTextRequest,
         }
         AgendaPoint opened =
                 access.visible(context.session().id()).point(context.point().number());
-        return opened.status() == AgendaStatus.NO_QUORUM ? standard.notice("council.session.no-quorum") : standard;
+        return opened.status() == AgendaStatus.NO_QUORUM ? standard.notice("council.session.no-quorum", "warm") : standard;
     }
 
     /** For the process task. The caller completes it with the returned variables. */

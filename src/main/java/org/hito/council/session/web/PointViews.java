@@ -14,6 +14,8 @@ import org.hito.council.item.Item;
 import org.hito.council.item.ItemDocument;
 import org.hito.council.item.ItemKind;
 import org.hito.council.round.Ballot;
+import org.hito.council.round.DecidedCondition;
+import org.hito.council.round.DecidedConditions;
 import org.hito.council.round.PresenceQuorum;
 import org.hito.council.round.RollSeat;
 import org.hito.council.round.Round;
@@ -57,6 +59,7 @@ class PointViews {
     private final Commands commands;
     private final EligibleOptions candidates;
     private final RoundAccess access;
+    private final DecidedConditions decidedConditions;
 
     PointViews(
             RoundList rounds,
@@ -67,7 +70,9 @@ class PointViews {
             MessageSource texts,
             Commands commands,
             EligibleOptions candidates,
-            RoundAccess access) {
+            RoundAccess access,
+            DecidedConditions decidedConditions) {
+        this.decidedConditions = decidedConditions;
         this.access = access;
         this.rounds = rounds;
         this.guestsAndApologies = guestsAndApologies;
@@ -90,8 +95,10 @@ class PointViews {
                         .stream()
                         .collect(Collectors.toMap(Round::id, Function.identity()));
         List<Guest> guests = guestsAndApologies.guests(session.id());
+        Function<Round, List<DecidedCondition>> conditions = decidedConditions.load(voted.values());
         return session.agenda().stream()
-                .map(point -> view(session, point, round(point, voted), sessionRoles, names, initiatives, guests))
+                .map(point ->
+                        view(session, point, round(point, voted), sessionRoles, names, initiatives, guests, conditions))
                 .toList();
     }
 
@@ -108,7 +115,8 @@ class PointViews {
             SessionRoles sessionRoles,
             Map<UUID, PersonView> names,
             Map<UUID, String> initiatives,
-            List<Guest> guests) {
+            List<Guest> guests,
+            Function<Round, List<DecidedCondition>> conditions) {
         UUID reader = sessionRoles.person();
         Round own = point.round() == null ? null : round;
         boolean closed = access.isRecused(reader, point.item());
@@ -135,6 +143,7 @@ class PointViews {
                 tally == null || sealed ? Map.of() : tally.votes(),
                 own == null ? null : own.end().outcome(),
                 own == null ? null : own.chosen(),
+                own == null || closed ? List.of() : conditions.apply(own),
                 closed ? null : point.grounds(),
                 own == null
                         ? List.of()
@@ -189,7 +198,7 @@ class PointViews {
     }
 
     private List<String> sentences(Round round, boolean sealed) {
-        return round.explanation().sentences(sealed).stream()
+        return round.explanation().forReader(sealed).stream()
                 .map(it -> it.in(texts, LocaleContextHolder.getLocale()))
                 .toList();
     }

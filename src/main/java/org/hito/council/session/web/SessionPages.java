@@ -41,6 +41,7 @@ class SessionPages {
     private final Clock clock;
     private final SessionAgendaSection agenda;
     private final RecordedHands recordedHands;
+    private final LatestResult latestResult;
 
     SessionPages(
             SessionAccess access,
@@ -52,7 +53,8 @@ class SessionPages {
             SessionOfficers officers,
             Clock clock,
             SessionAgendaSection agenda,
-            RecordedHands recordedHands) {
+            RecordedHands recordedHands,
+            LatestResult latestResult) {
         this.access = access;
         this.views = views;
         this.attendance = attendance;
@@ -63,6 +65,7 @@ class SessionPages {
         this.clock = clock;
         this.agenda = agenda;
         this.recordedHands = recordedHands;
+        this.latestResult = latestResult;
     }
 
     @GetMapping
@@ -74,6 +77,7 @@ class SessionPages {
             return "redirect:/rounds/" + open.round();
         }
         model.addAttribute("meeting", meeting);
+        model.addAttribute("latestResult", latestResult.of(meeting));
         model.addAttribute("advisory", bodies.get(session.body()).advisory());
         agenda.addTo(model, session, meeting);
         model.addAttribute("myHands", recordedHands.mine(session));
@@ -104,6 +108,7 @@ class SessionPages {
             response.setHeader("HX-Refresh", "true");
         }
         model.addAttribute("meeting", session);
+        model.addAttribute("latestResult", latestResult.of(session));
         model.addAttribute("advisory", bodies.get(session.body().id()).advisory());
         return "council/session :: now";
     }

@@ -11,6 +11,7 @@ import java.util.stream.Collectors;
 import org.hito.council.body.Position;
 import org.hito.council.item.ItemDocument;
 import org.hito.council.item.ItemKind;
+import org.hito.council.round.DecidedCondition;
 import org.hito.council.round.RecusalKind;
 import org.hito.council.round.recordedvote.DisputeView;
 import org.hito.council.round.web.RoundView;
@@ -132,6 +133,7 @@ public record SessionView(
      * @param consentUntil when it counts as approved unless a member objects, or null
      * @param cast ballots so far, of {@code seats} that may vote
      * @param chosen names of the winning options; null for a yes-or-no matter, and until it is closed
+     * @param conditions those of its approval, in their present state; empty if the documents are hidden from the user
      * @param recusals who may not vote, by institution
      * @param voted the user has voted, or their hand was recorded
      * @param onlyInSession it is never voted on in writing
@@ -146,8 +148,8 @@ public record SessionView(
      * @param choice the options, or null for a yes-or-no matter
      * @param awaited names of those present who may vote on the open item and have not
      * @param silent names of those present who do not vote on the open item
-     * @param may the actions that the user may take now: vote, open, leave-out, hands, count, object, propose-consent,
-     *     object-to-consent, paper, guest
+     * @param may the actions that the user may take now: vote, open, leave-out, hands, unanimous-hands, count, object,
+     *     propose-consent, object-to-consent, paper, guest
      */
     public record PointView(
             int number,
@@ -169,6 +171,7 @@ public record SessionView(
             Map<Vote, Integer> votes,
             @Nullable Outcome outcome,
             @Nullable List<String> chosen,
+            List<DecidedCondition> conditions,
             @Nullable String grounds,
             List<RecusalLine> recusals,
             List<HandView> hands,
@@ -194,6 +197,20 @@ public record SessionView(
 
         public boolean open() {
             return status == AgendaStatus.OPEN;
+        }
+
+        /** Whether a hand that still counts has an objection which the user may see. */
+        public boolean objected() {
+            return hands.stream().anyMatch(it -> it.objection() != null && !it.changed());
+        }
+
+        /** Whether counting now would lose a vote or the decision, or override an objection. */
+        public boolean countNeedsConfirmation() {
+            return !heard && (objected() || !awaited.isEmpty() || present < needed);
+        }
+
+        private String state() {
+            return "" + status.ordinal() + hands.size() + (may("count") ? "c" : "") + (objected() ? "o" : "");
         }
 
         private String decided() {
@@ -285,7 +302,7 @@ public record SessionView(
     public String state() {
         return status + "-" + present + "-" + officers.size()
                 + agenda.stream()
-                        .map(it -> "-" + it.status().ordinal() + it.hands().size() + (it.may("count") ? "c" : ""))
+                        .map(it -> "-" + it.state())
                         .collect(Collectors.joining());
     }
 
