@@ -73,7 +73,7 @@ class VoteSlides {
         Outcome outcome = round.end().outcome();
         boolean plain = outcome != null && round.choice() == null;
         List<Part> parts = new ArrayList<>(List.of(Style.TITLE.of(texts.get("status." + (plain ? Objects.requireNonNull(outcome).badge(round.item().aboutRequest()) : badge)))));
-        List<RuleMessage> sentences = round.explanation().sentences();
+        List<RuleMessage> sentences = round.explanation().forReader(round.secrecy().countIsSealed());
         // The bars replace the last sentence of a decision, which lists the same counts.
         sentences.subList(0, plain ? 0 : sentences.size() - (outcome == null ? 0 : 1))
                 .forEach(it -> parts.add(Style.TEXT.of(it.in(messages, LocaleContextHolder.getLocale()))));

@@ -1,5 +1,6 @@
 package org.hito.council.session.projection;
 
+import java.util.Optional;
 import java.util.List;
 import org.hito.command.Commands;
 import org.hito.council.round.RoundAccess;
@@ -26,32 +27,36 @@ public class ProjectorPanels {
             return Onlookers.names(onlookers);
         }
 
+        public String state() {
+            return shown == null ? "" : "-p" + shown.number() + "-" + onlookers.size();
+        }
+
         public boolean shows(int number) {
             return shown != null && shown.number() == number;
         }
     }
 
     
-    private final ProjectionTable projection;
+    
     private final Onlookers onlookers;
     private final RoundAccess rounds;
     private final Commands commands;
 
-    ProjectorPanels(ProjectionTable projection, Onlookers onlookers, RoundAccess rounds, Commands commands) {
+    ProjectorPanels(Onlookers onlookers, RoundAccess rounds, Commands commands) {
         
-        this.projection = projection;
+        
         this.onlookers = onlookers;
         this.rounds = rounds;
         this.commands = commands;
     }
 
     /** Null unless the user is an officer of a session that has not ended. */
-    public @Nullable Panel of(SessionContext context) {
+    public @Nullable Panel of(SessionContext context, Optional<AgendaPoint> shown) {
         Session session = context.session();
         if (!context.organiser().and(context.notEnded()).isGranted()) {
             return null;
         }
-        return projection.shown(session)
+        return shown
                 .map(it -> new Panel(it, onlookers.uncleared(session, it),
                         commands.permits(ClearRoom.class, context.point(it.number())), !rounds.mayReadDocuments(it.item())))
                 .orElseGet(() -> new Panel(null, List.of(), false, false));

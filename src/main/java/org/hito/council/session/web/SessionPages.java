@@ -1,5 +1,8 @@
 package org.hito.council.session.web;
 
+import java.util.Optional;
+import org.hito.council.session.AgendaPoint;
+import org.hito.council.session.ProjectionTable;
 import org.hito.council.session.projection.ProjectorPanels;
 import org.hito.platform.AsOfTime;
 import jakarta.servlet.http.HttpServletResponse;
@@ -43,7 +46,8 @@ class SessionPages {
     private final Clock clock;
     private final SessionAgendaSection agenda;
     private final RecordedHands recordedHands;
-    private final ProjectorPanels projector;
+    private final ProjectionTable projection;
+private final ProjectorPanels panels;
 
     SessionPages(
             SessionAccess access,
@@ -55,7 +59,8 @@ class SessionPages {
             SessionOfficers officers,
             Clock clock,
             SessionAgendaSection agenda,
-            RecordedHands recordedHands, ProjectorPanels projector) {
+            RecordedHands recordedHands,
+            ProjectionTable projection, ProjectorPanels panels) {
         this.access = access;
         this.views = views;
         this.attendance = attendance;
@@ -66,7 +71,8 @@ class SessionPages {
         this.clock = clock;
         this.agenda = agenda;
         this.recordedHands = recordedHands;
-        this.projector = projector;
+        this.projection = projection;
+this.panels = panels;
     }
 
     @GetMapping
@@ -77,11 +83,9 @@ class SessionPages {
         if (vote && open != null && open.may("vote") && !open.voted()) {
             return "redirect:/rounds/" + open.round();
         }
-        model.addAttribute("meeting", meeting);
-        model.addAttribute("advisory", bodies.get(session.body()).advisory());
+        addNow(model, session, meeting);
         agenda.addTo(model, session, meeting);
         model.addAttribute("myHands", recordedHands.mine(session));
- model.addAttribute("projector", AsOfTime.read() == null ? projector.of(access.context(session)) : null);
         if (meeting.may("move")) {
             model.addAttribute(
                     "shortNotice", bodies.get(session.body()).rule().shortNotice() && access.chairs(session.body()));
@@ -104,13 +108,27 @@ class SessionPages {
             @RequestParam(required = false) @Nullable String was,
             HttpServletResponse response,
             Model model) {
-        SessionView session = views.of(seen(id));
-        if (was != null && !was.equals(session.state())) {
+        Session session = seen(id);
+        String state = addNow(model, session, views.of(session));
+        if (was != null && !was.equals(state)) {
             response.setHeader("HX-Refresh", "true");
         }
-        model.addAttribute("meeting", session);
-        model.addAttribute("advisory", bodies.get(session.body().id()).advisory());
         return "council/session :: now";
+    }
+
+    /** Returns a fingerprint that changes whenever the rest of the page does. */
+    private String addNow(Model model, Session session, SessionView meeting) {
+        Optional<AgendaPoint> shown = AsOfTime.read() == null ? projection.shown(session) : Optional.empty();
+        ProjectorPanels.Panel panel = AsOfTime.read() == null ? panels.of(access.context(session), shown) : null;
+        String state = meeting.state() + (panel == null ? "" : panel.state());
+        model.addAttribute("meeting", meeting);
+        model.addAttribute("state", state);
+        model.addAttribute("projector", panel);
+        model.addAttribute("latestResult", shown.filter(it -> it.round() != null && !it.open())
+                .flatMap(point -> meeting.agenda().stream().filter(it -> it.number() == point.number()).findFirst())
+                .orElse(null));
+        model.addAttribute("advisory", bodies.get(session.body()).advisory());
+        return state;
     }
 
     private Session seen(String id) {
