@@ -54,6 +54,7 @@ public final class CouncilAuditEvents {
     public static final String DEADLINE_MOVED = "council.deadline-moved";
     public static final String DEADLINE_SET = "council.deadline-set";
     public static final String DECISION_REOPENED = "council.decision-reopened";
+    public static final String DECISION_SHARED = "council.decision-shared";
     public static final String DECISIONS_EXPORTED = "council.decisions-exported";
     public static final String GUEST_INVITED = "council.guest-invited";
     public static final String GUEST_REMOVED = "council.guest-removed";
@@ -152,6 +153,7 @@ public final class CouncilAuditEvents {
     public static final String VOTE_PHONED_OBJECTED = "council.vote-phoned-objected";
     public static final String VOTE_PHONED_TOLD = "council.vote-phoned-told";
     public static final String VOTE_TOLD = "council.vote-told";
+    public static final String VOTERS_REMINDED = "council.voters-reminded";
 
     private CouncilAuditEvents() {}
 }

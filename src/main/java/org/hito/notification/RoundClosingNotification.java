@@ -9,13 +9,15 @@ import java.util.Optional;
 import java.util.UUID;
 import org.hito.council.agenda.RoundDeadlineFinder;
 import org.hito.council.round.Round;
+import org.hito.council.session.reminder.VotersReminded;
 import org.hito.platform.community.CommunityCalendar;
 import org.hito.platform.community.WorkingDays;
+import org.springframework.context.event.EventListener;
 import org.springframework.stereotype.Component;
 
 /**
  * Reminds council members who have not voted that a vote closes soon. It is sent once per deadline, in the morning, the
- * configured number of working days before it.
+ * configured number of working days before it, and whenever an officer reminds them.
  */
 @Component
 class RoundClosingNotification implements NotificationKind {
@@ -77,6 +79,11 @@ class RoundClosingNotification implements NotificationKind {
                 .forEach(this::put);
     }
 
+    @EventListener
+    void on(VotersReminded event) {
+        outbox.put(this, event.round().toString(), Map.of("item", event.item().toString()));
+    }
+
     private void put(Round round) {
         outbox.put(
                 this,
@@ -89,6 +96,6 @@ class RoundClosingNotification implements NotificationKind {
     public Optional<NotificationContent> news(OutboxEvent outboxEvent) {
         return rounds.find(UUID.fromString(outboxEvent.fact("item")), UUID.fromString(outboxEvent.subject()))
                 .filter(Round::open)
-                .map(round -> rounds.callToVote(round, RecipientResolver.awaited(round), "notification.round-closing"));
+                .map(round -> rounds.callToVote(round, round.rights().missingVoters(), "notification.round-closing"));
     }
 }

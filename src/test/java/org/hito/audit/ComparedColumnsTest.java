@@ -86,6 +86,7 @@ public class ComparedColumnsTest {
             council_round | item secret_votes secret_steps
             council_seat | body retired_on
             council_session | body
+            council_shared_decision | initiatives
             creation_arrival | brought_by
             project | earlier_gate earlier_decided_on earlier_decided_by earlier_minutes
             operation_year | approved_by

@@ -89,7 +89,7 @@ class NavigationIT {
     }
 
     @Test
-    void aTeamSeesWhenItsCouncilMeetsAndWhyItCannotOpenTheSession() {
+    void aTeamSeesWhenItsCouncilMeetsAndWhyItCannotOpenTheWholeSession() {
         Map<String, Object> session = jdbc.queryForMap("""
                 SELECT s.id, s.body, s.place FROM council_session s JOIN initiative i ON i.body = s.body
                 WHERE i.demo AND i.name = 'Construcción' AND s.status <> 'CANCELLED' ORDER BY s.planned DESC LIMIT 1
@@ -98,9 +98,7 @@ class NavigationIT {
         String link = "/sessions/" + session.get("id");
         String place = (String) session.get("place");
 
-        assertThat(html("director", council))
-                .contains(place, "sessions-restricted")
-                .doesNotContain(link);
+        assertThat(html("director", council)).contains(place, "sessions-restricted", link);
         assertThat(html("chair", council)).contains(link).doesNotContain("sessions-restricted");
         assertThat(html("admin", council)).doesNotContain(place, link);
     }

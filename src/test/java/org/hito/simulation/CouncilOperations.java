@@ -34,6 +34,8 @@ final class CouncilOperations {
                     .essential()
                     .remedy(),
             onOpenRound("/close", Who.CHAIR).grounds().offeredAs("close"),
+            onOpenRound("/remind", Who.CHAIR),
+            onOpenRound("/remind", Who.ANY_SECRETARY),
             onOpenRound("/deadline", Who.CHAIR)
                     .with(it -> Map.of("date", it.chamber.day(it.chamber.between(1, 12)), "grounds", it.grounds())),
             onOpenRound("/questions", Who.MEMBER)
@@ -102,6 +104,11 @@ final class CouncilOperations {
             post("/decisions/{decision}/review")
                     .by(Who.CHAIR)
                     .with(it -> Map.of("date", it.chamber.day(30), "grounds", it.grounds())),
+            post("/decisions/{decision}/teams")
+                    .by(Who.CHAIR)
+                    .where("decision", is("/kind", "STRATEGIC").and(it -> !it.hasNonNull("initiative")))
+                    .with(it -> Map.of("initiatives", it.chamber.chance(75) ? List.of(it.id("initiative")) : List.of()))
+                    .weight(2),
             post("/opinions/{opinion}/close")
                     .essential()
                     .by(Who.DIRECTOR)

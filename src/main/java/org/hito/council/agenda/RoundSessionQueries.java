@@ -12,6 +12,7 @@ import org.hito.council.session.Office;
 import org.hito.council.session.OfficerTerm;
 import org.hito.council.session.Officers;
 import org.hito.council.session.SessionAccess;
+import org.hito.council.session.team.TeamAgendas;
 import org.hito.platform.RequestCache;
 import org.hito.platform.sql.Rows;
 import org.jspecify.annotations.Nullable;
@@ -27,10 +28,12 @@ class RoundSessionQueries implements SessionLookup {
 
     private final JdbcClient jdbc;
     private final SessionAccess access;
+    private final TeamAgendas teamAgendas;
 
-    RoundSessionQueries(JdbcClient jdbc, SessionAccess access) {
+    RoundSessionQueries(JdbcClient jdbc, SessionAccess access, TeamAgendas teamAgendas) {
         this.jdbc = jdbc;
         this.access = access;
+        this.teamAgendas = teamAgendas;
     }
 
     @Override
@@ -99,7 +102,7 @@ class RoundSessionQueries implements SessionLookup {
 
     @Override
     public boolean isSeen(UUID session) {
-        return access.sees(session);
+        return access.sees(session) || teamAgendas.hasOwnItems(session);
     }
 
     private boolean isAny(String sql, UUID... ids) {

@@ -5,7 +5,10 @@ import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
 import org.hito.council.session.SessionList;
+import org.hito.council.session.SessionMode;
 import org.hito.council.session.SessionStatus;
+import org.hito.council.session.team.TeamAgenda;
+import org.hito.council.session.team.TeamAgendas;
 import org.hito.initiative.Team;
 import org.hito.platform.community.CommunityCalendar;
 import org.hito.platform.sql.Rows;
@@ -14,7 +17,7 @@ import org.springframework.stereotype.Component;
 
 /**
  * Lists when and where councils meet next. An initiative's team sees this for the council that decides on its initiative,
- * even though it may not open the session itself.
+ * even though it may not open the whole session.
  */
 @Component
 public class SessionSchedule {
@@ -22,22 +25,33 @@ public class SessionSchedule {
     private static final int LIMIT = 10;
 
     private static final String SESSIONS = """
-            SELECT s.id, s.body, b.name AS council, s.planned, s.place, s.status, coalesce(%1$s, false) AS readable
+            SELECT s.id, s.body, b.name AS council, s.planned, s.place, s.mode, s.status, coalesce(%1$s, false) AS readable,
+                   EXISTS (%3$s) AS own_items
             FROM council_session s JOIN council_body b ON b.id = s.body
             WHERE s.status <> 'CANCELLED' AND (%1$s OR EXISTS (
               SELECT 1 FROM initiative_view i JOIN %2$s t ON t.initiative = i.id AND t.person = :person
               WHERE i.body = s.body AND i.status <> 'CLOSED' OFFSET 0))
-            """.formatted(SessionList.SEEN, Team.TODAY);
+            """.formatted(SessionList.SEEN, Team.TODAY, TeamAgendas.OWN_INITIATIVES);
 
-    /** @param readable whether the current user may open the session's page */
+    /**
+     * @param readable whether the current user may open the whole session
+     * @param ownItems whether the agenda has a matter of one of the user's teams
+     */
     public record Entry(
             UUID id,
             UUID body,
             String council,
             Instant planned,
             String place,
+            SessionMode mode,
             SessionStatus status,
-            boolean readable) {}
+            boolean readable,
+            boolean ownItems) {
+
+        public Entry {
+            place = readable ? place : TeamAgenda.publicPlace(mode, place);
+        }
+    }
 
     private final JdbcClient jdbc;
     private final SessionList sessions;
@@ -66,6 +80,14 @@ public class SessionSchedule {
                 .stream()
                 .filter(entry -> !entry.readable())
                 .toList();
+    }
+
+    /** The latest sessions with a matter of the initiative, if the current user is on its team. */
+    public List<Entry> withMattersOf(UUID initiative) {
+        return select(":initiative IN (" + TeamAgendas.OWN_INITIATIVES + ") ORDER BY s.planned DESC, s.id DESC")
+                .param("initiative", initiative)
+                .query(Rows.of(Entry.class))
+                .list();
     }
 
     private JdbcClient.StatementSpec select(String conditionAndOrder) {

@@ -198,7 +198,7 @@ class CouncilRecords implements RecordDeclaration {
                 RecordType.of("round", "council_round")
                         .liveTable(DecisionLiveTable.of(visibility))
                         .notSearchable("Finder adds decisions to the results from RoundList.find")
-                        .parts("council_vote_asked")
+                        .parts("council_vote_asked", "council_shared_decision")
                         .readableBy(READERS)
                         .events(
                                 CouncilAuditEvents.CANDIDATE_WITHDRAWN,
@@ -207,6 +207,7 @@ class CouncilRecords implements RecordDeclaration {
                                 CouncilAuditEvents.DEADLINE_MOVED,
                                 CouncilAuditEvents.DEADLINE_SET,
                                 CouncilAuditEvents.DECISION_REOPENED,
+                                CouncilAuditEvents.DECISION_SHARED,
                                 CouncilAuditEvents.OPEN_VOTE_ASKED,
                                 CouncilAuditEvents.QUESTION_TAKEN_BACK,
                                 CouncilAuditEvents.ROUND_ADJOURNED,
@@ -218,7 +219,8 @@ class CouncilRecords implements RecordDeclaration {
                                 CouncilAuditEvents.ROUND_WITHDRAWN,
                                 CouncilAuditEvents.ROUND_WITHOUT_QUORUM,
                                 CouncilAuditEvents.SECRET_VOTE_ASKED,
-                                CouncilAuditEvents.SECRET_VOTES_UNREADABLE)
+                                CouncilAuditEvents.SECRET_VOTES_UNREADABLE,
+                                CouncilAuditEvents.VOTERS_REMINDED)
                         .with(voteEvents())
                         .processes(READERS, "council-approval")
                         .retainedAs(DECISIONS)
@@ -277,6 +279,14 @@ class CouncilRecords implements RecordDeclaration {
                         (event, value) -> String.valueOf(WAYS.get(event))),
                 ballots(CouncilAuditWriter.CHOSEN, MARKED, LAST, cast("i.choice IS NOT NULL")),
                 ballots(CouncilAuditWriter.CHOSEN, MARKED, COPY, carriedOver("i.choice IS NOT NULL")),
+                new Comparison(
+                        RESOLUTION,
+                        Set.of(CouncilAuditEvents.DECISION_SHARED),
+                        List.of(ROUND),
+                        List.of(ShareDecision.SHARED_WITH),
+                        LAST,
+                        ofRound("SELECT s.round, to_json(s.initiatives)::text AS \"sharedWith:json\", i.initiative, i.body"
+                                + OF_ROUND + "JOIN council_shared_decision s ON s.round = r.id")),
                 new Comparison(
                         "withdrawn-ballot",
                         Set.of(

@@ -232,6 +232,10 @@ public class CouncilAuditWriter {
                 .with("withdrawnOptions", round.withdrawnOptions()));
     }
 
+    public void reminded(Round round) {
+        auditLog.record(of(round, CouncilAuditEvents.VOTERS_REMINDED));
+    }
+
     public void attended(Round round) {
         auditLog.record(of(round, CouncilAuditEvents.ATTENDANCE_NOTED)
                 .with(

@@ -24,7 +24,7 @@ public interface SessionLookup {
     /** Whether hands were shown in the round. A member may object to their recorded hand until it is counted. */
     boolean hasHands(UUID round);
 
-    /** Whether the current user may open the session's page. */
+    /** Whether the current user may open the session's page, whole or with only their teams' items. */
     boolean isSeen(UUID session);
 
     /** The page of the round's session, if there is one and the current user may open it. */

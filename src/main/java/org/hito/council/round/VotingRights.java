@@ -2,7 +2,9 @@ package org.hito.council.round;
 
 import java.time.Instant;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Collectors;
 import org.hito.platform.Permission;
 import org.hito.platform.problem.NotAllowed;
 import org.hito.platform.problem.StateConflict;
@@ -66,6 +68,14 @@ public final class VotingRights {
         return Permission.granted()
                 .unless(!round.open(), () -> new StateConflict("problem.round-closed"))
                 .unless(round.isOver(now), () -> new StateConflict("problem.round-over"));
+    }
+
+    /** The holders and substitutes who can still vote for a seat. A seat with a vote by phone is not missing. */
+    public Set<UUID> missingVoters() {
+        return round.roll().stream()
+                .filter(seat -> round.phoneVotersOf(seat.seat()).stream().noneMatch(seat::awaits))
+                .flatMap(seat -> seat.representatives().stream().filter(seat::awaits))
+                .collect(Collectors.toSet());
     }
 
     /** Whether the person chairs the body today and is impartial. */

@@ -5,6 +5,9 @@ import java.time.Instant;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.hito.council.session.SessionList;
+import org.hito.council.session.SessionMode;
+import org.hito.council.session.team.TeamAgenda;
+import org.hito.council.session.team.TeamAgendas;
 import org.hito.dashboard.calendar.CalendarItem.Kind;
 import org.hito.initiative.Team;
 import org.hito.platform.community.CommunityCalendar;
@@ -21,17 +24,27 @@ import org.springframework.stereotype.Component;
 class SessionCalendarItems {
 
     private static final String DAYS = """
-            SELECT *, %2$s AS seen FROM (
-              SELECT s.id, s.body, s.secretary, s.secretary_left, s.planned, s.minutes, b.name || ', ' || s.place AS title, s.ended IS NOT NULL AS over,
+            SELECT *, %2$s AS seen, EXISTS (%4$s) AS own_items FROM (
+              SELECT s.id, s.body, s.secretary, s.secretary_left, s.planned, s.minutes, b.name AS council, s.place, s.mode, s.ended IS NOT NULL AS over,
                 row_number() OVER (PARTITION BY span.first ORDER BY s.planned, b.name || ', ' || s.place COLLATE "C", s.id) AS number
               FROM council_session_view s JOIN council_body_view b ON b.id = s.body JOIN %1$s ON s.planned >= span.begins AND s.planned < span.ends
               WHERE s.planned >= (:begins::timestamptz[])[1] AND s.status <> 'CANCELLED' AND (%2$s OR s.body = ANY (ARRAY(
                 SELECT DISTINCT i.body FROM initiative_view i JOIN %3$s t ON t.initiative = i.id AND t.person = :person WHERE i.status <> 'CLOSED')))) s
             WHERE number <= :most
-            """.formatted(CalendarQuery.SPANS, SessionList.SEEN, Team.TODAY);
+            """.formatted(CalendarQuery.SPANS, SessionList.SEEN, Team.TODAY, TeamAgendas.OWN_INITIATIVES);
 
     /** @param minutes the planned duration */
-    record Meeting(UUID id, UUID body, Instant planned, int minutes, String title, boolean over, boolean seen) {}
+    record Meeting(
+            UUID id,
+            UUID body,
+            Instant planned,
+            int minutes,
+            String council,
+            String place,
+            SessionMode mode,
+            boolean over,
+            boolean seen,
+            boolean ownItems) {}
 
     private final JdbcClient jdbc;
     private final SessionList sessions;
@@ -48,16 +61,17 @@ class SessionCalendarItems {
                 .map(this::toEntry);
     }
 
-    /** A session that the user may not see links to its body instead. */
+    /** A session of which the user may see nothing links to its body instead. */
     private CalendarItem toEntry(Meeting it) {
+        String place = it.seen() ? it.place() : TeamAgenda.publicPlace(it.mode(), it.place());
         return new CalendarItem(
                 Kind.SESSION,
                 it.id().toString(),
                 calendar.dayOf(it.planned()),
                 it.planned(),
                 it.planned().plus(Duration.ofMinutes(it.minutes())),
-                it.title(),
-                it.seen() ? "/sessions/" + it.id() : "/bodies/" + it.body(),
+                place.isEmpty() ? it.council() : it.council() + ", " + place,
+                it.seen() || it.ownItems() ? "/sessions/" + it.id() : "/bodies/" + it.body(),
                 it.over());
     }
 }

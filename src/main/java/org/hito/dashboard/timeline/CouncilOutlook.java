@@ -24,6 +24,7 @@ import org.hito.council.session.proposal.AgendaProposal;
 import org.hito.council.session.proposal.ProposeForAgenda;
 import org.hito.council.session.proposal.ProposeForAgenda.AgendaCandidates;
 import org.hito.council.session.proposal.WithdrawProposal;
+import org.hito.council.session.team.TeamAgendas;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.Initiatives;
 import org.hito.initiative.Team;
@@ -104,6 +105,7 @@ public class CouncilOutlook {
     private final ProposeForAgenda propose;
     private final UpcomingMatterFinder upcomingMatterFinder;
     private final Commands commands;
+    private final TeamAgendas teamAgendas;
 
     CouncilOutlook(
             InitiativeList list,
@@ -117,7 +119,8 @@ public class CouncilOutlook {
             AgendaVoteTransfers voteTransfers,
             ProposeForAgenda propose,
             UpcomingMatterFinder upcomingMatterFinder,
-            Commands commands) {
+            Commands commands,
+            TeamAgendas teamAgendas) {
         this.list = list;
         this.team = team;
         this.currentUser = currentUser;
@@ -130,6 +133,7 @@ public class CouncilOutlook {
         this.propose = propose;
         this.upcomingMatterFinder = upcomingMatterFinder;
         this.commands = commands;
+        this.teamAgendas = teamAgendas;
     }
 
     /** Sorted by the date of the next session. Councils without a session come last. */
@@ -180,7 +184,7 @@ public class CouncilOutlook {
                 body.id(),
                 body.name(),
                 next,
-                next != null && sessionAccess.sees(next.id()),
+                next != null && (sessionAccess.sees(next.id()) || teamAgendas.hasOwnItems(next.id())),
                 sessionAccess.convenes(body),
                 next == null ? List.of() : matters(voteTransfers.all(next.items()), names, open, agendaCandidates),
                 matters(agendaCandidates.waiting(), names, open, agendaCandidates),

@@ -1,6 +1,8 @@
 package org.hito.dashboard.web;
 
 import java.util.List;
+import org.hito.council.agenda.SessionSchedule;
+import org.hito.council.decision.SharedDecisions;
 import org.hito.creation.progress.PhaseView;
 import org.hito.creation.progress.PhaseViews;
 import org.hito.dashboard.InitiativeOverview;
@@ -33,6 +35,8 @@ class InitiativePage {
     private final InitiativeStatusSection status;
     private final PhaseViews phaseViews;
     private final InitiativeWorkSection work;
+    private final SessionSchedule schedule;
+    private final SharedDecisions sharedDecisions;
 
     InitiativePage(
             InitiativeAccess access,
@@ -44,7 +48,9 @@ class InitiativePage {
             ObjectProvider<ClosureSummaries> closureSummaries,
             InitiativeStatusSection status,
             PhaseViews phaseViews,
-            InitiativeWorkSection work) {
+            InitiativeWorkSection work,
+            SessionSchedule schedule,
+            SharedDecisions sharedDecisions) {
         this.access = access;
         this.frames = frames;
         this.initiativeOverview = initiativeOverview;
@@ -55,6 +61,8 @@ class InitiativePage {
         this.status = status;
         this.phaseViews = phaseViews;
         this.work = work;
+        this.schedule = schedule;
+        this.sharedDecisions = sharedDecisions;
     }
 
     @GetMapping("/initiatives/{id}")
@@ -102,6 +110,8 @@ class InitiativePage {
         model.addAttribute("initiative", frames.of(initiative));
         model.addAttribute("rounds", initiativeOverview.rounds(initiative.id()));
         model.addAttribute("conditions", initiativeOverview.conditions(initiative.id()));
+        model.addAttribute("sessions", schedule.withMattersOf(initiative.id()));
+        model.addAttribute("sharedDecisions", sharedDecisions.of(initiative.id()));
         return "dashboard/council";
     }
 }

@@ -8,6 +8,8 @@ import java.io.IOException;
 import java.util.List;
 import java.util.UUID;
 import org.hito.council.decision.DecisionRegister;
+import org.hito.council.decision.ShareDecision;
+import org.hito.council.decision.SharedDecisions;
 import org.hito.council.decision.VotingRecordQuery;
 import org.hito.platform.Ids;
 import org.hito.platform.download.ExpensiveExport;
@@ -31,18 +33,24 @@ class DecisionApi {
     private final DecisionExport export;
     private final VotingRecordQuery votingRecordQuery;
     private final MemberViews memberViews;
+    private final ShareDecision share;
+    private final SharedDecisions shared;
 
     DecisionApi(
             DecisionRegister register,
             DecisionViews views,
             DecisionExport export,
             VotingRecordQuery votingRecordQuery,
-            MemberViews memberViews) {
+            MemberViews memberViews,
+            ShareDecision share,
+            SharedDecisions shared) {
         this.register = register;
         this.views = views;
         this.export = export;
         this.votingRecordQuery = votingRecordQuery;
         this.memberViews = memberViews;
+        this.share = share;
+        this.shared = shared;
     }
 
     @GetMapping("/api/decisions")
@@ -78,6 +86,20 @@ class DecisionApi {
     @Operation(summary = "Read a decision", description = "A decision has the id of the round that made it.")
     DecisionView decision(@PathVariable String id) {
         return views.of(register.visible(of(id)));
+    }
+
+    @GetMapping("/api/decisions/{id}/teams")
+    @Operation(summary = "List the teams that were told of a decision, and those that the chair can add")
+    ShareDecision.DecisionTeams teams(@PathVariable String id) {
+        return share.teams(register.visible(of(id)).id());
+    }
+
+    @GetMapping("/api/decisions/{id}/summary")
+    @Operation(
+            summary = "Read the text and outcome of a decision that my team was told of",
+            description = "Anybody else gets 404.")
+    SharedDecisions.SharedDecision summary(@PathVariable String id) {
+        return shared.visible(of(id));
     }
 
     @GetMapping("/api/bodies/{id}/members")

@@ -6,7 +6,10 @@ import java.util.UUID;
 import org.hito.council.body.Bodies;
 import org.hito.council.decision.Decision;
 import org.hito.council.decision.DecisionRegister;
+import org.hito.council.decision.SharedDecisions;
 import org.hito.council.decision.VotingRecordQuery;
+import org.hito.council.item.FrozenText;
+import org.hito.council.item.ItemTitles;
 import org.hito.council.round.RoundAccess;
 import org.hito.council.round.web.RoundPageModel;
 import org.hito.platform.Ids;
@@ -31,6 +34,8 @@ class DecisionPages {
     private final MemberViews memberViews;
     private final Bodies bodies;
     private final RoundPageModel roundPage;
+    private final SharedDecisions shared;
+    private final ItemTitles titles;
 
     DecisionPages(
             DecisionRegister register,
@@ -40,7 +45,9 @@ class DecisionPages {
             VotingRecordQuery votingRecordQuery,
             MemberViews memberViews,
             Bodies bodies,
-            RoundPageModel roundPage) {
+            RoundPageModel roundPage,
+            SharedDecisions shared,
+            ItemTitles titles) {
         this.register = register;
         this.views = views;
         this.rounds = rounds;
@@ -49,6 +56,8 @@ class DecisionPages {
         this.memberViews = memberViews;
         this.bodies = bodies;
         this.roundPage = roundPage;
+        this.shared = shared;
+        this.titles = titles;
     }
 
     @TodayOnly
@@ -68,6 +77,15 @@ class DecisionPages {
         roundPage.fillFromRegister(rounds.visible(found.id()), model);
         model.addAttribute("decided", views.of(found));
         return "council/round";
+    }
+
+    @GetMapping("/decisions/{id}/summary")
+    String summary(@PathVariable String id, Model model) {
+        SharedDecisions.SharedDecision decision = shared.visible(of(id));
+        model.addAttribute("decision", decision);
+        model.addAttribute("title", titles.say(decision.title()));
+        model.addAttribute("lines", titles.sayAll(FrozenText.lines(decision.text())));
+        return "council/shared-decision";
     }
 
     /** @param whole whether to compute the voting records even if that is slow */

@@ -102,7 +102,7 @@ class AddToAgenda implements InputCommand<SessionContext, AgendaPointRequest, No
         noticePeriod.enforce(body.rule(), session.planned(), context.standing().chairs(), urgency);
         List<UUID> itemIds = agendaBuilder.submitMinutesApprovals(session.body(), session.secretary(), items);
         List<Item> waiting = agendaBuilder.waiting(session.body(), itemIds);
-        agendaBuilder.postpone(itemIds, id, session.planned(), session.place());
+        agendaBuilder.postpone(itemIds, id, session.planned());
         List<AgendaBuilder.Entry> all = Stream.concat(
                         AgendaBuilder.entries(waiting).stream(),
                         agendaBuilder.added(session.body(), session.secretary(), others).stream())

@@ -83,20 +83,21 @@ public class AgendaBuilder {
     }
 
     /** Postpones the written votes on these matters to the session, and clears their agenda proposals. */
-    public void postpone(List<UUID> ids, UUID session, Instant planned, String place) {
+    public void postpone(List<UUID> ids, UUID session, Instant planned) {
         agendaProposals.remove(ids);
-        voteTransfers.postpone(ids, session, planned, to(planned, place));
+        voteTransfers.postpone(ids, session, planned, to(planned));
     }
 
     /** Updates the session's time in the votes that were postponed to it. */
     public void updatePostponementReason(Session session, Instant planned) {
-        voteTransfers.updatePostponementReason(session.id(), to(planned, session.place()));
+        voteTransfers.updatePostponementReason(session.id(), to(planned));
     }
 
-    private String to(Instant planned, String place) {
+    /** It omits the place, which may be the link of a video call, because everybody who sees the vote reads it. */
+    private String to(Instant planned) {
         return texts.getMessage(
                 "council.session.put-off",
-                new Object[] {dateFormatter.moment(planned), place},
+                new Object[] {dateFormatter.moment(planned)},
                 LocaleContextHolder.getLocale());
     }
 

@@ -150,7 +150,7 @@ public class ConveneSession {
         boolean secondCall = plan.others().stream().allMatch(NewMatter::heard)
                 && !matters.isEmpty()
                 && matters.stream().allMatch(it -> voteTransfers.isSecondCall(it.id()));
-        agendaBuilder.postpone(itemIds, id, plan.planned(), plan.place());
+        agendaBuilder.postpone(itemIds, id, plan.planned());
         List<Entry> agenda = agenda(plan, minutes, matters);
         Session session = session(id, plan, noticePeriod.isLate(body.rule(), plan.planned()), secondCall, agenda);
         try {

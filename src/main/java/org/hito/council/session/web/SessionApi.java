@@ -13,10 +13,13 @@ import org.hito.council.session.SessionStatus;
 import org.hito.council.session.process.ConveneWarnings;
 import org.hito.council.session.process.RecordAttendance;
 import org.hito.council.session.process.RecordShowOfHands;
+import org.hito.council.session.team.TeamAgenda;
+import org.hito.council.session.team.TeamAgendas;
 import org.hito.form.FormDefinition;
 import org.hito.form.FormSchema;
 import org.hito.platform.Ids;
 import org.hito.platform.past.TodayOnly;
+import org.hito.platform.problem.NotFound;
 import org.hito.platform.sql.PageLimit;
 import org.hito.platform.sql.PageOf;
 import org.hito.platform.text.EnumParser;
@@ -52,6 +55,7 @@ class SessionApi {
     private final RecordAttendance attendance;
     private final PointContext.Loader points;
     private final RecordShowOfHands hands;
+    private final TeamAgendas teamAgendas;
 
     SessionApi(
             SessionAccess access,
@@ -60,7 +64,8 @@ class SessionApi {
             ConveneWarnings warnings,
             RecordAttendance attendance,
             RecordShowOfHands hands,
-            PointContext.Loader points) {
+            PointContext.Loader points,
+            TeamAgendas teamAgendas) {
         this.access = access;
         this.list = list;
         this.views = views;
@@ -68,6 +73,7 @@ class SessionApi {
         this.attendance = attendance;
         this.hands = hands;
         this.points = points;
+        this.teamAgendas = teamAgendas;
     }
 
     @GetMapping
@@ -101,6 +107,14 @@ class SessionApi {
     @Operation(summary = "Read a session with its agenda")
     SessionView session(@PathVariable String id) {
         return views.of(seen(id));
+    }
+
+    @GetMapping("/{id}/my-items")
+    @Operation(
+            summary = "Read a session's date and place, and the items of my teams",
+            description = "For a team with a matter on the agenda. Anybody else gets 404.")
+    TeamAgenda myItems(@PathVariable String id) {
+        return teamAgendas.find(Ids.of(id)).orElseThrow(() -> new NotFound("problem.session-not-found"));
     }
 
     @GetMapping("/{id}/attendance")

@@ -13,8 +13,11 @@ import org.hito.council.session.SessionStatus;
 import org.hito.council.session.attendance.TakeAttendance;
 import org.hito.council.session.officer.SessionOfficers;
 import org.hito.council.session.recordedvote.RecordedHands;
+import org.hito.council.session.team.TeamAgenda;
+import org.hito.council.session.team.TeamAgendas;
 import org.hito.platform.Ids;
 import org.hito.platform.i18n.DateFormatter;
+import org.hito.platform.problem.NotFound;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
@@ -41,6 +44,7 @@ class SessionPages {
     private final Clock clock;
     private final SessionAgendaSection agenda;
     private final RecordedHands recordedHands;
+    private final TeamAgendas teamAgendas;
 
     SessionPages(
             SessionAccess access,
@@ -52,7 +56,8 @@ class SessionPages {
             SessionOfficers officers,
             Clock clock,
             SessionAgendaSection agenda,
-            RecordedHands recordedHands) {
+            RecordedHands recordedHands,
+            TeamAgendas teamAgendas) {
         this.access = access;
         this.views = views;
         this.attendance = attendance;
@@ -63,11 +68,20 @@ class SessionPages {
         this.clock = clock;
         this.agenda = agenda;
         this.recordedHands = recordedHands;
+        this.teamAgendas = teamAgendas;
     }
 
     @GetMapping
     String session(@PathVariable String id, @RequestParam(defaultValue = "false") boolean vote, Model model) {
-        Session session = seen(id);
+        Session session;
+        try {
+            session = seen(id);
+        } catch (NotFound hidden) {
+            TeamAgenda own = teamAgendas.find(Ids.of(id)).orElseThrow(() -> hidden);
+            model.addAttribute("agenda", own);
+            model.addAttribute("heldOn", dateFormatter.day(own.planned().toInstant()));
+            return "council/team-agenda";
+        }
         SessionView meeting = views.of(session);
         SessionView.PointView open = meeting.now();
         if (vote && open != null && open.may("vote") && !open.voted()) {

@@ -50,11 +50,16 @@ public class InAppNotifications {
         "initiative.delayed", "council.condition-due", "council.condition-lapsed", "council.review-due"
     };
 
+    /** The argument with the id of a task. Such a notification disappears when that task is completed or cancelled. */
+    public static final String WHILE_OPEN = "whileOpen";
+
     private static final String STANDING = """
             CASE WHEN n.until IS NULL THEN n.at > :news OR n.event = ANY (:lasting) ELSE n.until > :now END
               AND NOT (n.event = ANY (:lasting)
                 AND EXISTS (SELECT 1 FROM initiative_view i WHERE i.id = n.initiative AND i.status = 'ON_HOLD' OFFSET 0))
-              AND NOT EXISTS (SELECT 1 FROM inbox_notice_dismissed d WHERE d.notice = n.id AND d.person = :person)
+              AND (strpos(n.args, '"whileOpen":') = 0
+                 OR (SELECT t.state = 'OPEN' FROM inbox_task t WHERE t.id = n.args::jsonb ->> 'whileOpen'))
+            AND NOT EXISTS (SELECT 1 FROM inbox_notice_dismissed d WHERE d.notice = n.id AND d.person = :person)
             """;
 
     /** Reads each key's notifications, newest first, until there are enough. */

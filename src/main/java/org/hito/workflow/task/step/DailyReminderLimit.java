@@ -1,0 +1,36 @@
+package org.hito.workflow.task.step;
+
+import java.util.Optional;
+import org.hito.audit.ChangeLog;
+import org.hito.audit.LastChanges;
+import org.hito.platform.Permission;
+import org.hito.platform.i18n.DateFormatter;
+import org.hito.platform.problem.StateConflict;
+import org.springframework.stereotype.Component;
+
+/**
+ * The rule that people send a reminder about one thing at most once a day, by the community's calendar. It reads the audit log,
+ * so the caller must lock that thing before it checks, and log the reminder in the same transaction.
+ */
+@Component
+public class DailyReminderLimit {
+    private final LastChanges changes;
+    private final DateFormatter dateFormatter;
+
+    DailyReminderLimit(LastChanges changes, DateFormatter dateFormatter) {
+        this.changes = changes;
+        this.dateFormatter = dateFormatter;
+    }
+
+    /** @param reminders the audit entries of the reminders about one thing */
+    public Optional<LastChanges.LastChange> last(ChangeLog reminders) {
+        return changes.of(reminders);
+    }
+
+    public Permission permission(ChangeLog reminders) {
+        return Permission.granted()
+                .unless(
+                        last(reminders).filter(it -> dateFormatter.isToday(it.at())),
+                        it -> StateConflict.harmless("problem.reminded-today", it.by(), dateFormatter.moment(it.at())));
+    }
+}
