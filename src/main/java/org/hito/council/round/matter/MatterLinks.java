@@ -45,6 +45,10 @@ public class MatterLinks {
         return roundAccess.seesMattersOf(initiative, body) || opensRound(round);
     }
 
+    public boolean hasSlides(UUID item, @Nullable UUID initiative, UUID body) {
+        return roundAccess.seesMattersOf(initiative, body) && roundAccess.mayReadDocuments(item);
+    }
+
     public boolean opensRound(UUID round) {
         return rounds.find(round).filter(roundAccess::sees).isPresent();
     }

@@ -18,8 +18,11 @@ import org.hito.council.session.SessionStatus;
 import org.hito.council.session.attendance.TakeAttendance;
 import org.hito.council.session.officer.SessionOfficers;
 import org.hito.council.session.recordedvote.RecordedHands;
+import org.hito.council.session.team.TeamAgenda;
+import org.hito.council.session.team.TeamAgendas;
 import org.hito.platform.Ids;
 import org.hito.platform.i18n.DateFormatter;
+import org.hito.platform.problem.NotFound;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
@@ -48,6 +51,7 @@ class SessionPages {
     private final RecordedHands recordedHands;
     private final ProjectionTable projection;
 private final ProjectorPanels panels;
+    private final TeamAgendas teamAgendas;
 
     SessionPages(
             SessionAccess access,
@@ -60,7 +64,8 @@ private final ProjectorPanels panels;
             Clock clock,
             SessionAgendaSection agenda,
             RecordedHands recordedHands,
-            ProjectionTable projection, ProjectorPanels panels) {
+            ProjectionTable projection, ProjectorPanels panels,
+            TeamAgendas teamAgendas) {
         this.access = access;
         this.views = views;
         this.attendance = attendance;
@@ -73,11 +78,20 @@ private final ProjectorPanels panels;
         this.recordedHands = recordedHands;
         this.projection = projection;
 this.panels = panels;
+        this.teamAgendas = teamAgendas;
     }
 
     @GetMapping
     String session(@PathVariable String id, @RequestParam(defaultValue = "false") boolean vote, Model model) {
-        Session session = seen(id);
+        Session session;
+        try {
+            session = seen(id);
+        } catch (NotFound hidden) {
+            TeamAgenda own = teamAgendas.find(Ids.of(id)).orElseThrow(() -> hidden);
+            model.addAttribute("agenda", own);
+            model.addAttribute("heldOn", dateFormatter.day(own.planned().toInstant()));
+            return "council/team-agenda";
+        }
         SessionView meeting = views.of(session);
         SessionView.PointView open = meeting.now();
         if (vote && open != null && open.may("vote") && !open.voted()) {
