@@ -57,7 +57,7 @@ public final class CouncilAuditEvents {
     public static final String DECISION_SHARED = "council.decision-shared";
     public static final String DECISIONS_EXPORTED = "council.decisions-exported";
     public static final String GUEST_INVITED = "council.guest-invited";
- public static final String ROOM_CLEARED = "council.room-cleared";
+    public static final String ROOM_CLEARED = "council.room-cleared";
     public static final String GUEST_REMOVED = "council.guest-removed";
     public static final String HAND_OBJECTED = "council.hand-objected";
     public static final String ITEM_PROPOSED = "council.item-proposed";

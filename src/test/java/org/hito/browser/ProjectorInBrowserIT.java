@@ -1,27 +1,5 @@
 package org.hito.browser;
 
-import java.util.List;
-import java.util.Locale;
-import java.util.Map;
-import java.util.Set;
-import java.util.UUID;
-import java.util.stream.Stream;
-import org.hito.briefing.slides.MatterSlides;
-import org.hito.council.round.CouncilFixture;
-import org.hito.council.round.RoundList;
-import org.hito.council.session.SessionClient;
-import org.hito.identity.People;
-import org.hito.initiative.Phase;
-import org.hito.platform.MovableClock;
-import org.hito.testing.As;
-import org.hito.testing.AtDepth;
-import org.hito.testing.PdfUa;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Test;
-import org.springframework.beans.factory.annotation.Autowired;
-import org.springframework.jdbc.core.simple.JdbcClient;
-import org.springframework.test.web.servlet.MockMvc;
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.get;
@@ -29,15 +7,37 @@ import static org.springframework.test.web.servlet.request.MockMvcRequestBuilder
 
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.assertions.LocatorAssertions.ContainsTextOptions;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Stream;
 import org.apache.pdfbox.Loader;
 import org.apache.pdfbox.pdmodel.PDDocument;
 import org.hito.briefing.slides.Deck;
+import org.hito.briefing.slides.MatterSlides;
 import org.hito.browser.Visitor.Screen;
+import org.hito.council.round.CouncilFixture;
 import org.hito.council.round.CouncilFixture.SubmittedMilestone;
+import org.hito.council.round.RoundList;
 import org.hito.council.rule.Vote;
+import org.hito.council.session.SessionClient;
+import org.hito.identity.People;
+import org.hito.initiative.Phase;
+import org.hito.platform.MovableClock;
+import org.hito.testing.As;
+import org.hito.testing.AtDepth;
 import org.hito.testing.Depth;
-import org.springframework.boot.test.web.server.LocalServerPort;
+import org.hito.testing.PdfUa;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.beans.factory.config.AutowireCapableBeanFactory;
+import org.springframework.boot.test.web.server.LocalServerPort;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.test.web.servlet.MockMvc;
 import org.thymeleaf.ITemplateEngine;
 import org.thymeleaf.context.Context;
 
@@ -56,7 +56,7 @@ class ProjectorInBrowserIT {
               return slides.flatMap((slide) => {
                 slides.forEach((it) => (it.hidden = it !== slide));
                 const room = slide.querySelector(".slide-body").getBoundingClientRect();
-                const faults = [...slide.querySelectorAll(":is(span, h2, p, b, text):not(:has(*))")].filter((it) => {
+                const faults = [...slide.querySelectorAll("span, h2, p, li, b, text")].filter((it) => {
                   const size = parseFloat(getComputedStyle(it).fontSize) * (it.getScreenCTM?.().a ?? 1);
                   const range = document.createRange();
                   range.selectNodeContents(it);
@@ -151,35 +151,52 @@ class ProjectorInBrowserIT {
 
     @Test
     void noSlideOfTheDemonstrationOrOfALongMilestoneOverflows() throws Exception {
-        String paragraph = "Las empresas del oriente acordaron exportar juntas, con MÁS VOLUMEN y un mismo laboratorio. ".repeat(30);
+        String paragraph =
+                "Las empresas del oriente acordaron exportar juntas, con MÁS VOLUMEN y un mismo laboratorio. "
+                        .repeat(30);
         String text = (paragraph + "\n").repeat(3) + "W".repeat(300) + "\nSe solicita: " + paragraph;
         UUID lengthy = fixture.submitMilestone(council, Phase.STRATEGY, text);
-        List<UUID> items = jdbc.sql("SELECT id FROM council_item ORDER BY submitted_at, id").query(UUID.class).list();
+        List<UUID> items = jdbc.sql("SELECT id FROM council_item ORDER BY submitted_at, id")
+                .query(UUID.class)
+                .list();
         try (Visitor wall = projector()) {
             wall.page.route("**/projector", route -> route.abort());
             for (UUID item : items) {
                 Deck deck = slides.of(rounds.item(item));
-                Map<String, Object> frame = Map.of("logo", "", "communityName", Map.of("shared", "Cámara", "own", "del Sur"));
-                String html = templates.process("briefing/projector", Set.of("div.deck"), new Context(Locale.of("es"), Map.of("deck", deck, "frame", frame)));
+                Map<String, Object> frame =
+                        Map.of("logo", "", "communityName", Map.of("shared", "Cámara", "own", "del Sur"));
+                String html = templates.process(
+                        "briefing/projector",
+                        Set.of("div.deck"),
+                        new Context(Locale.of("es"), Map.of("deck", deck, "frame", frame)));
                 wall.page.evaluate("html => document.querySelector('.deck').outerHTML = html", html);
                 if (item.equals(lengthy)) {
-                    String shown = String.join("", wall.page.locator(".slide-text").allTextContents());
+                    String shown =
+                            String.join("", wall.page.locator(".slide-text").allTextContents());
                     assertThat(shown.replaceAll("\\s", "")).hasSameSizeAs(text.replaceAll("\\s", ""));
                 }
                 assertThat(faults(wall)).as(deck.header()).isEmpty();
             }
         }
-        for (UUID item : Stream.concat(Depth.sample(items, 6).stream(), Stream.of(lengthy)).toList()) {
-            byte[] pdf = mvc.perform(get("/items/" + item + "/slides.pdf").with(as.visitor("auditor"))).andReturn().getResponse().getContentAsByteArray();
+        for (UUID item : Stream.concat(Depth.sample(items, 6).stream(), Stream.of(lengthy))
+                .toList()) {
+            byte[] pdf = mvc.perform(get("/items/" + item + "/slides.pdf").with(as.visitor("auditor")))
+                    .andReturn()
+                    .getResponse()
+                    .getContentAsByteArray();
             PdfUa.assertConforms(pdf);
             try (PDDocument pages = Loader.loadPDF(pdf)) {
-                assertThat(pages.getNumberOfPages()).isEqualTo(slides.of(rounds.item(item)).slides().size());
+                assertThat(pages.getNumberOfPages())
+                        .isEqualTo(slides.of(rounds.item(item)).slides().size());
             }
         }
     }
 
     private Visitor projector() {
-        Visitor wall = Visitor.withSession(port, Screen.DESK, as.session(people.find(secretary).orElseThrow().username()));
+        Visitor wall = Visitor.withSession(
+                port,
+                Screen.DESK,
+                as.session(people.find(secretary).orElseThrow().username()));
         wall.page.setViewportSize(1280, 720);
         return wall.open(session.replace("/api", "") + "/projector");
     }

@@ -92,7 +92,8 @@ class SessionRoomInBrowserIT {
             for (Visitor reader : readers) {
                 reader.page.getByText("2 more votes are needed for a decision").waitFor();
                 assertThat(reader.text()).contains("With 2 more approvals");
-                assertThat(reader.page.locator(".possible summary:focus").count()).isEqualTo(1);
+                assertThat(reader.page.locator(".possible summary:focus").count())
+                        .isEqualTo(1);
                 reader.assertNoPageProblems();
             }
         }

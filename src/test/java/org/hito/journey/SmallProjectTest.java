@@ -222,11 +222,22 @@ class SmallProjectTest extends ProjectJourney {
                 .allSatisfy(it -> assertThat(client.get("council1", it).raw().body())
                         .as(it)
                         .doesNotContain(secrets));
-        JsonNode found = client.get("council1", "/api/search?q=Oculta").must(200).body();
-assertThat(found.toString()).as("the community's directory has it, but not for this initiative").doesNotContain(initiative);
-assertThat(client.get("council1", "/api" + found.at("/results/0/url").asString()).must(200).body().toString()).doesNotContain(initiative);
-assertThat(client.get("director", "/api/search?q=Oculta").must(200).body().toString()).contains(initiative);
-assertThat(List.of("/history?routine=true", "/story", "/actors", "/results"))
+        JsonNode found =
+                client.get("council1", "/api/search?q=Oculta").must(200).body();
+        assertThat(found.toString())
+                .as("the community's directory has it, but not for this initiative")
+                .doesNotContain(initiative);
+        assertThat(client.get("council1", "/api" + found.at("/results/0/url").asString())
+                        .must(200)
+                        .body()
+                        .toString())
+                .doesNotContain(initiative);
+        assertThat(client.get("director", "/api/search?q=Oculta")
+                        .must(200)
+                        .body()
+                        .toString())
+                .contains(initiative);
+        assertThat(List.of("/history?routine=true", "/story", "/actors", "/results"))
                 .allSatisfy(it -> assertThat(page("council1", home + it)).as(it).doesNotContain(secrets));
     }
 

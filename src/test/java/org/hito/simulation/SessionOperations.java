@@ -102,10 +102,14 @@ final class SessionOperations {
             during("/officers").with(it -> Map.of("secretary", it.chamber.pick(Who.withRole(it.chamber, "SECRETARY")))),
             during("/remarks").by(Who.MEMBER).with(it -> Map.of("text", it.grounds())),
             during("/items/{point}/open").where("point", WAITING).weight(5).essential(),
-during("/items/{point}/present").where("point", WAITING),
-during("/items/{point}/guests").where("point", WAITING).with(it -> Map.of("name", it.chamber.unique("Invitada")))
-   .then(post(POINT + "/present").by(Who.SESSION_OFFICER).then(post(POINT + "/clear-room").by(Who.SESSION_OFFICER))),
-during("/agenda/present"),
+            during("/items/{point}/present").where("point", WAITING),
+            during("/items/{point}/guests")
+                    .where("point", WAITING)
+                    .with(it -> Map.of("name", it.chamber.unique("Invitada")))
+                    .then(post(POINT + "/present")
+                            .by(Who.SESSION_OFFICER)
+                            .then(post(POINT + "/clear-room").by(Who.SESSION_OFFICER))),
+            during("/agenda/present"),
             during("/items/{point}/leave-out")
                     .where("point", WAITING)
                     .with(it -> Map.of(

@@ -1,12 +1,12 @@
 package org.hito.briefing.brief;
 
-import java.util.stream.Stream;
-import tools.jackson.databind.JsonNode;
 import java.util.List;
+import java.util.stream.Stream;
 import org.hito.council.comparison.NamedStep;
 import org.hito.council.comparison.ValueDifference;
 import org.hito.creation.revision.RevisionChanges;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
 
 /**
  * The briefing that a council member reads before voting on a matter, in the reader's language and limited to what the
@@ -21,17 +21,19 @@ import org.jspecify.annotations.Nullable;
  * @param map the answers of the cluster's map; a missing node if the matter has none
  */
 public record Brief(
-        List<Section> money, List<Section> findings,
+        List<Section> money,
+        List<Section> findings,
         List<Section> followUp,
         @Nullable List<ValueDifference> changes,
-        @Nullable RevisionChanges revision, List<Chart> charts, JsonNode map) {
+        @Nullable RevisionChanges revision,
+        List<Chart> charts,
+        JsonNode map) {
 
     /** @param whole the value of a full bar; zero if that is the largest value */
     public record Chart(String title, List<Bar> bars, double whole) {}
 
     /** @param text the value as it is written */
     public record Bar(String label, double value, String text) {}
-
 
     /** @param warning whether it is highlighted */
     public record Section(String title, List<Line> lines, boolean warning) {

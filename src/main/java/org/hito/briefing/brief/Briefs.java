@@ -1,7 +1,5 @@
 package org.hito.briefing.brief;
 
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.MissingNode;
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -38,6 +36,8 @@ import org.hito.workflow.task.answer.AnswerDifference;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.MissingNode;
 
 /**
  * Composes the brief of a matter, the summary that a council member reads before voting, for the current user.
@@ -91,7 +91,8 @@ public class Briefs {
         UUID initiative = item.initiative();
         if (initiative == null) {
             Previous previous = comparison.previous(item);
-            return brief(item, List.of(changedFigures(previous)), List.of(), previous, List.of(), MissingNode.getInstance());
+            return brief(
+                    item, List.of(changedFigures(previous)), List.of(), previous, List.of(), MissingNode.getInstance());
         }
         Optional<Facts> facts = facts(item, initiative);
         Optional<Health> status =
@@ -99,7 +100,9 @@ public class Briefs {
         List<Line> amounts = new ArrayList<>(facts.map(Facts::amounts).orElse(List.of()));
         List<Brief.Chart> charts = new ArrayList<>(facts.map(Facts::charts).orElse(List.of()));
         if (item.kind() != ItemKind.PROJECT && status.isPresent()) {
-            for (Funds funds : YearReader.yearOf(item).map(it -> fundsOfYear(initiative, it)).orElseGet(() -> funds(status.get()))) {
+            for (Funds funds : YearReader.yearOf(item)
+                    .map(it -> fundsOfYear(initiative, it))
+                    .orElseGet(() -> funds(status.get()))) {
                 amounts.add(line(funds));
                 if (facts.isPresent()) {
                     charts.add(chart(funds));
@@ -111,7 +114,8 @@ public class Briefs {
                 section("brief.amounts", amounts),
                 section("funding.applications", applications(initiative, item.project())),
                 changedFigures(previous));
- List<Section> findings = List.of(new Section(texts.get("brief.gaps"), facts.map(Facts::gaps).orElse(List.of())),
+        List<Section> findings = List.of(
+                new Section(texts.get("brief.gaps"), facts.map(Facts::gaps).orElse(List.of())),
                 new Section(
                         texts.get("brief.counted"), facts.map(Facts::counted).orElse(List.of())),
                 new Section(
@@ -123,7 +127,8 @@ public class Briefs {
                         facts.map(it -> opinion(initiative, it, item.submittedAt()))
                                 .orElse(List.of())),
                 section("brief.status", status.map(this::status).orElse(List.of())));
-        return brief(item, money, findings, previous, charts, facts.map(Facts::map).orElse(MissingNode.getInstance()));
+        return brief(
+                item, money, findings, previous, charts, facts.map(Facts::map).orElse(MissingNode.getInstance()));
     }
 
     /** All of them, because any one may decide the vote. */
@@ -144,10 +149,21 @@ public class Briefs {
         return lines.isEmpty() ? texts.get(keyIfEmpty) : lines.replace("\n", ", ");
     }
 
-    private Brief brief(Item item, List<Section> money, List<Section> findings, @Nullable Previous previous, List<Brief.Chart> charts, JsonNode map) { return new Brief(filled(money), filled(findings),
+    private Brief brief(
+            Item item,
+            List<Section> money,
+            List<Section> findings,
+            @Nullable Previous previous,
+            List<Brief.Chart> charts,
+            JsonNode map) {
+        return new Brief(
+                filled(money),
+                filled(findings),
                 filled(previousDecisionSections.of(item, previous)),
                 previous == null ? null : previous.changes(),
-                revisions.of(item).orElse(null), charts, revisions.map(item).orElse(map));
+                revisions.of(item).orElse(null),
+                charts,
+                revisions.map(item).orElse(map));
     }
 
     private Optional<Facts> facts(Item item, UUID initiative) {
@@ -176,7 +192,8 @@ public class Briefs {
     private List<Funds> fundsOfYear(UUID initiative, int year) {
         FundingPeriod period = funding.of(initiative, year);
         return Health.Money.of(period.totals(), period.gap()).stream()
-                .map(it -> new Funds(texts.get("brief.funds.year", String.valueOf(year), it.currency()),
+                .map(it -> new Funds(
+                        texts.get("brief.funds.year", String.valueOf(year), it.currency()),
                         it,
                         period.planned() ? "brief.funds.needed" : "brief.funds"))
                 .toList();
@@ -185,7 +202,8 @@ public class Briefs {
     private Brief.Chart chart(Funds funds) {
         Health.Money money = funds.money();
         List<Brief.Bar> bars = new ArrayList<>();
-        Optional.ofNullable(money.needed()).filter(_ -> !funds.key().equals("brief.funds"))
+        Optional.ofNullable(money.needed())
+                .filter(_ -> !funds.key().equals("brief.funds"))
                 .ifPresent(it -> bars.add(texts.bar(texts.get("brief.chart.needed"), it, money.currency())));
         bars.add(texts.bar(texts.get("brief.chart.pledged"), money.pledged(), money.currency()));
         bars.add(texts.bar(texts.get("brief.chart.received"), money.received(), money.currency()));
@@ -194,7 +212,8 @@ public class Briefs {
 
     private Line line(Funds funds) {
         Health.Money money = funds.money();
-        return Line.of(funds.title(),
+        return Line.of(
+                funds.title(),
                 texts.get(
                         money.needed() != null ? funds.key() : "brief.funds",
                         texts.number(money.pledged()),

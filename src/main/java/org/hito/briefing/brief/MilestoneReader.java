@@ -1,6 +1,5 @@
 package org.hito.briefing.brief;
 
-import org.hito.creation.map.ClusterMap;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -20,6 +19,7 @@ import org.hito.creation.dossier.FrozenDossier;
 import org.hito.creation.dossier.FrozenDossiers;
 import org.hito.creation.dossier.ReadDossier;
 import org.hito.creation.dossier.VisibleDossiers;
+import org.hito.creation.map.ClusterMap;
 import org.hito.creation.phase.FormTitles;
 import org.hito.workflow.task.answer.AnswerDifferences;
 import org.springframework.stereotype.Component;
@@ -97,7 +97,9 @@ class MilestoneReader implements SubmissionReader {
                 outdatedReviews(initiative, content),
                 texts.risks(data(content, "submit-milestone").path("risks")),
                 it -> it.phase() == item.phase(),
-                earlier != null && rounds.mayReadDocuments(earlier.item()) ? compare(earlier, content) : null, List.of(), data(content, ClusterMap.FORM)));
+                earlier != null && rounds.mayReadDocuments(earlier.item()) ? compare(earlier, content) : null,
+                List.of(),
+                data(content, ClusterMap.FORM)));
     }
 
     /** Earlier releases froze a reopened milestone without the checks of its unchanged content. */

@@ -72,7 +72,8 @@ class ProjectReader implements SubmissionReader {
                                     .flatMap(it -> it)
                                     .toList(),
                             it -> project.equals(it.project()),
-                            previous(sheet, all), List.of(funding(view)));
+                            previous(sheet, all),
+                            List.of(funding(view)));
                 });
     }
 
@@ -100,8 +101,12 @@ class ProjectReader implements SubmissionReader {
                 .filter(it -> "COP".equals(it.currency()))
                 .map(it -> texts.bar(it.contributor(), it.standing(), it.currency()))
                 .sorted(Comparator.comparingDouble(it -> -it.value()));
-        Brief.Bar budget = texts.bar(texts.get("project.money.total"), project.budget().total(), "COP");
-        return new Brief.Chart(texts.get("brief.chart.funding"), Stream.concat(Stream.of(budget), pledges).toList(), 0);
+        Brief.Bar budget =
+                texts.bar(texts.get("project.money.total"), project.budget().total(), "COP");
+        return new Brief.Chart(
+                texts.get("brief.chart.funding"),
+                Stream.concat(Stream.of(budget), pledges).toList(),
+                0);
     }
 
     private Stream<Line> warnings(ProjectSheet sheet) {

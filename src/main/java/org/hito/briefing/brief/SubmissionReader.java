@@ -1,7 +1,5 @@
 package org.hito.briefing.brief;
 
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.MissingNode;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -17,6 +15,8 @@ import org.hito.council.item.ItemKind;
 import org.hito.workflow.task.answer.AnswerDifference;
 import org.hito.workflow.task.answer.DoneStep;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.MissingNode;
 
 /** Extracts the facts for a council member's voting brief from the submitted document of one kind of matter. */
 interface SubmissionReader {
@@ -36,7 +36,9 @@ interface SubmissionReader {
             List<Line> outdatedReviews,
             List<Line> risks,
             Predicate<OpinionRequest> consultation,
-            @Nullable Previous previous, List<Brief.Chart> charts, JsonNode map) {
+            @Nullable Previous previous,
+            List<Brief.Chart> charts,
+            JsonNode map) {
 
         /** For a matter without method checks or a map. */
         Facts(
@@ -45,8 +47,18 @@ interface SubmissionReader {
                 List<Line> outdatedReviews,
                 List<Line> risks,
                 Predicate<OpinionRequest> consultation,
-                @Nullable Previous previous, List<Brief.Chart> charts) {
- this(amounts, gaps, List.of(), outdatedReviews, risks, consultation, previous, charts, MissingNode.getInstance());
+                @Nullable Previous previous,
+                List<Brief.Chart> charts) {
+            this(
+                    amounts,
+                    gaps,
+                    List.of(),
+                    outdatedReviews,
+                    risks,
+                    consultation,
+                    previous,
+                    charts,
+                    MissingNode.getInstance());
         }
     }
 

@@ -93,7 +93,9 @@ class YearReader implements SubmissionReader {
                 List.of(),
                 SubmissionReader.outdated(year.steps()),
                 risks(year, document.kind()),
-                request -> sameKind.stream().anyMatch(it -> request.id().equals(it.request())), previous, List.of(document.kind() == YearDocument.Kind.REPORT ? progress(year) : costs(year)));
+                request -> sameKind.stream().anyMatch(it -> request.id().equals(it.request())),
+                previous,
+                List.of(document.kind() == YearDocument.Kind.REPORT ? progress(year) : costs(year)));
     }
 
     private Brief.Chart progress(YearView year) {

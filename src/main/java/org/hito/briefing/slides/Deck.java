@@ -16,6 +16,8 @@ public record Deck(String scene, String header, String status, List<Slide> slide
     private static final int HEADER_WIDTH = 980;
 
     public Deck {
-        header = new Lettering(Slide.Style.NOTE.size, true).wrap(header, HEADER_WIDTH, 1).getFirst();
+        header = new Lettering(Slide.Style.NOTE.size, true)
+                .wrap(header, HEADER_WIDTH, 1)
+                .getFirst();
     }
 }

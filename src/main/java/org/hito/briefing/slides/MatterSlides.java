@@ -3,11 +3,16 @@ package org.hito.briefing.slides;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.hito.briefing.brief.Brief;
 import org.hito.briefing.brief.BriefTexts;
 import org.hito.briefing.brief.Briefs;
+import org.hito.briefing.slides.Slide.Part;
+import org.hito.briefing.slides.Slide.Style;
 import org.hito.council.item.FrozenText;
+import org.hito.council.item.Item;
 import org.hito.council.item.ItemKind;
 import org.hito.council.item.ItemTitles;
+import org.hito.council.round.Round;
 import org.hito.council.round.RoundList;
 import org.hito.council.round.roll.EligibleOptions;
 import org.hito.council.rule.Choice;
@@ -15,11 +20,6 @@ import org.hito.council.session.AgendaPoint;
 import org.hito.initiative.Initiatives;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
-import org.hito.briefing.brief.Brief;
-import org.hito.briefing.slides.Slide.Part;
-import org.hito.briefing.slides.Slide.Style;
-import org.hito.council.item.Item;
-import org.hito.council.round.Round;
 
 /** Presents a matter as a plain member of its council may read it. Callers check that their user may see it at all. */
 @Component
@@ -29,9 +29,9 @@ public class MatterSlides {
     record Presentation(List<Part> asked, List<Slide> slides) {}
 
     /** In characters. A longer question is set as ordinary text. */
- private static final int LONGEST_LEAD = 360;
+    private static final int LONGEST_LEAD = 360;
 
-private final RoundList rounds;
+    private final RoundList rounds;
     private final PlainMember member;
     private final Briefs briefs;
     private final BriefSlides briefSlides;
@@ -40,8 +40,15 @@ private final RoundList rounds;
     private final ItemTitles titles;
     private final BriefTexts texts;
 
-    MatterSlides(RoundList rounds, PlainMember member, Briefs briefs, BriefSlides briefSlides, EligibleOptions options,
-            Initiatives initiatives, ItemTitles titles, BriefTexts texts) {
+    MatterSlides(
+            RoundList rounds,
+            PlainMember member,
+            Briefs briefs,
+            BriefSlides briefSlides,
+            EligibleOptions options,
+            Initiatives initiatives,
+            ItemTitles titles,
+            BriefTexts texts) {
         this.rounds = rounds;
         this.member = member;
         this.briefs = briefs;
@@ -53,7 +60,12 @@ private final RoundList rounds;
     }
 
     public Deck of(Item item) {
-        return new Deck(item.id().toString(), titles.say(item.title()), "", present(item, null).slides(), 0);
+        return new Deck(
+                item.id().toString(),
+                titles.say(item.title()),
+                "",
+                present(item, null).slides(),
+                0);
     }
 
     /** @param point null outside a session */
@@ -64,7 +76,10 @@ private final RoundList rounds;
         // A session's page shows every member the text of any matter but a milestone.
         Question question = brief.isEmpty() && item.kind() == ItemKind.MILESTONE
                 ? Question.UNREADABLE
-                : Question.of(item, titles.sayAll(FrozenText.lines(round.map(Round::text).orElse(item.text()))), texts);
+                : Question.of(
+                        item,
+                        titles.sayAll(FrozenText.lines(round.map(Round::text).orElse(item.text()))),
+                        texts);
         boolean concise = String.join("", question.asked()).length() <= LONGEST_LEAD;
         List<Part> asked = new ArrayList<>(paragraphs(question.asked(), concise ? Style.LEAD : Style.TEXT));
         asked.addAll(options(item, round.filter(Round::open)));
@@ -80,8 +95,13 @@ private final RoundList rounds;
     private SlideBuilder cover(Item item, @Nullable AgendaPoint point) {
         String title = titles.say(item.title());
         List<String> byline = new ArrayList<>();
-        Optional.ofNullable(item.initiative()).map(it -> initiatives.get(it).name()).filter(it -> !title.contains(it)).ifPresent(byline::add);
-        Optional.ofNullable(point).map(it -> it.slot().presenter()).ifPresent(it -> byline.add(texts.get("council.agenda.presents", it)));
+        Optional.ofNullable(item.initiative())
+                .map(it -> initiatives.get(it).name())
+                .filter(it -> !title.contains(it))
+                .ifPresent(byline::add);
+        Optional.ofNullable(point)
+                .map(it -> it.slot().presenter())
+                .ifPresent(it -> byline.add(texts.get("council.agenda.presents", it)));
         List<Part> parts = new ArrayList<>(List.of(Style.TITLE.of(title)));
         if (!byline.isEmpty()) {
             parts.add(Style.LABEL.of(String.join(" · ", byline)));
@@ -101,8 +121,11 @@ private final RoundList rounds;
         for (int number = 1; number <= choice.options().size(); number++) {
             Choice.Option option = choice.option(number);
             if (!withdrawn.contains(number)) {
-                String name = option.amount() == null ? option.name() : texts.get("council.priorities.option", option.name(), option.amount());
-                parts.add(Style.ITEM.of(option.note() == null || option.note().isBlank() ? name : name + ": " + option.note()));
+                String name = option.amount() == null
+                        ? option.name()
+                        : texts.get("council.priorities.option", option.name(), option.amount());
+                parts.add(Style.ITEM.of(
+                        option.note() == null || option.note().isBlank() ? name : name + ": " + option.note()));
             }
         }
         return parts;
@@ -110,7 +133,9 @@ private final RoundList rounds;
 
     private static List<Part> paragraphs(List<String> lines, Style style) {
         return lines.stream()
-                .map(it -> it.startsWith(FrozenText.BULLET) ? Style.ITEM.of(it.substring(FrozenText.BULLET.length())) : style.of(it))
+                .map(it -> it.startsWith(FrozenText.BULLET)
+                        ? Style.ITEM.of(it.substring(FrozenText.BULLET.length()))
+                        : style.of(it))
                 .toList();
     }
 }

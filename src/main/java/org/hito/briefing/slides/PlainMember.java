@@ -11,18 +11,18 @@ import java.util.stream.Stream;
 import org.hito.briefing.brief.IfPermitted;
 import org.hito.council.body.Bodies;
 import org.hito.council.body.Position;
+import org.hito.council.body.Seat;
+import org.hito.council.item.Item;
 import org.hito.council.round.RoundAccess;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
+import org.hito.identity.Role;
 import org.hito.initiative.InitiativeAccess;
+import org.hito.initiative.Team;
 import org.hito.platform.ActingUser;
 import org.hito.platform.CurrentUser;
 import org.hito.platform.RequestCache;
 import org.springframework.stereotype.Component;
-import org.hito.council.body.Seat;
-import org.hito.council.item.Item;
-import org.hito.initiative.Team;
-import org.hito.identity.Role;
 
 /** Reads a matter with the rights of a member of its council who has no other tie to it, whoever is signed in. */
 @Component
@@ -35,7 +35,13 @@ class PlainMember {
     private final InitiativeAccess initiatives;
     private final CurrentUser currentUser;
 
-    PlainMember(Bodies bodies, People people, Team team, RoundAccess rounds, InitiativeAccess initiatives, CurrentUser currentUser) {
+    PlainMember(
+            Bodies bodies,
+            People people,
+            Team team,
+            RoundAccess rounds,
+            InitiativeAccess initiatives,
+            CurrentUser currentUser) {
         this.bodies = bodies;
         this.people = people;
         this.team = team;
@@ -50,10 +56,12 @@ class PlainMember {
             // The cache of a request assumes one reader.
             RequestCache.clear();
             try {
-                return currentUser.as(ActingUser.person(member), () -> IfPermitted.read(() -> {
-                    rounds.item(item.id());
-                    return reading.get();
-                }));
+                return currentUser.as(
+                        ActingUser.person(member),
+                        () -> IfPermitted.read(() -> {
+                            rounds.item(item.id());
+                            return reading.get();
+                        }));
             } finally {
                 RequestCache.clear();
             }
@@ -69,11 +77,14 @@ class PlainMember {
                 .toList();
         Map<UUID, PersonView> known = people.all(Set.copyOf(holders));
         List<UUID> plain = holders.stream()
-                .filter(it -> known.containsKey(it) && known.get(it).enabled() && !known.get(it).has(Role.AUDITOR))
+                .filter(it -> known.containsKey(it)
+                        && known.get(it).enabled()
+                        && !known.get(it).has(Role.AUDITOR))
                 .filter(it -> initiative == null || !team.has(initiative, it))
                 .filter(it -> !rounds.isRecused(it, item.id()))
                 .toList();
-        return plain.stream().min(Comparator.comparing((UUID it) -> initiatives.bodiesOf(it).size())
-                .thenComparing(it -> rounds.conflictsOf(it).size()));
+        return plain.stream()
+                .min(Comparator.comparing((UUID it) -> initiatives.bodiesOf(it).size())
+                        .thenComparing(it -> rounds.conflictsOf(it).size()));
     }
 }

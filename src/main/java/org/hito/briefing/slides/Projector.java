@@ -5,24 +5,24 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.hito.briefing.brief.BriefTexts;
+import org.hito.briefing.slides.Slide.Part;
+import org.hito.briefing.slides.Slide.Style;
 import org.hito.council.body.Bodies;
 import org.hito.council.body.Body;
 import org.hito.council.item.ItemTitles;
+import org.hito.council.round.Round;
 import org.hito.council.round.RoundAccess;
 import org.hito.council.round.RoundList;
 import org.hito.council.rule.VoteCall;
 import org.hito.council.session.AgendaPoint;
 import org.hito.council.session.AgendaStatus;
 import org.hito.council.session.ProjectionTable;
+import org.hito.council.session.Session;
 import org.hito.council.session.SessionStatus;
+import org.hito.council.session.attendance.GuestsAndApologies;
 import org.hito.council.session.projection.Onlookers;
 import org.hito.platform.i18n.DateFormatter;
 import org.springframework.stereotype.Component;
-import org.hito.briefing.slides.Slide.Part;
-import org.hito.briefing.slides.Slide.Style;
-import org.hito.council.round.Round;
-import org.hito.council.session.Session;
-import org.hito.council.session.attendance.GuestsAndApologies;
 
 /** Decides what a session's projector shows now: the agenda, a point's slides, its vote or its result. */
 @Component
@@ -40,8 +40,18 @@ public class Projector {
     private final DateFormatter dates;
     private final BriefTexts texts;
 
-    Projector(ProjectionTable projection, Onlookers onlookers, GuestsAndApologies guests, RoundList rounds, RoundAccess access, Bodies bodies,
-            MatterSlides matters, VoteSlides votes, ItemTitles titles, DateFormatter dates, BriefTexts texts) {
+    Projector(
+            ProjectionTable projection,
+            Onlookers onlookers,
+            GuestsAndApologies guests,
+            RoundList rounds,
+            RoundAccess access,
+            Bodies bodies,
+            MatterSlides matters,
+            VoteSlides votes,
+            ItemTitles titles,
+            DateFormatter dates,
+            BriefTexts texts) {
         this.projection = projection;
         this.onlookers = onlookers;
         this.guests = guests;
@@ -64,9 +74,15 @@ public class Projector {
         String title = titles.say(point.title());
         String number = texts.get("slides.point", point.place());
         String header = number + " · " + title;
-        if (!access.mayReadDocuments(point.item()) || !onlookers.uncleared(session, point).isEmpty()) {
+        if (!access.mayReadDocuments(point.item())
+                || !onlookers.uncleared(session, point).isEmpty()) {
             List<Part> parts = List.of(Style.TITLE.of(title), Style.TEXT.of(texts.get("slides.waits")));
-            return new Deck("title-" + point.number(), header, number, new SlideBuilder(texts).cover().flow(title, parts).build(), 0);
+            return new Deck(
+                    "title-" + point.number(),
+                    header,
+                    number,
+                    new SlideBuilder(texts).cover().flow(title, parts).build(),
+                    0);
         }
         Optional<Round> round = Optional.ofNullable(point.round()).map(rounds::get);
         if (round.isPresent() && !round.get().open()) {
@@ -78,8 +94,15 @@ public class Projector {
             return new Deck("slides-" + point.number(), header, number, presentation.slides(), 0);
         }
         List<Slide> vote = votes.open(round.get(), presentation.asked());
-        List<Slide> all = Stream.concat(vote.stream(), presentation.slides().stream().skip(1)).toList();
-        return new Deck("vote-" + point.number(), header, texts.get("slides.voting", votes.progress(round.get())), all, vote.size());
+        List<Slide> all = Stream.concat(
+                        vote.stream(), presentation.slides().stream().skip(1))
+                .toList();
+        return new Deck(
+                "vote-" + point.number(),
+                header,
+                texts.get("slides.voting", votes.progress(round.get())),
+                all,
+                vote.size());
     }
 
     /** It shows no outcome if the session has guests, because any of them may be in the room between two points. */
@@ -87,13 +110,23 @@ public class Projector {
         Body body = bodies.get(session.body());
         boolean outcomes = guests.guests(session.id()).isEmpty();
         String heading = texts.get("council.session.agenda");
-        List<Part> parts = new ArrayList<>(List.of(Style.TITLE.of(heading), Style.LEAD.of(standing(session, body)), Style.SPACE.of("")));
+        List<Part> parts = new ArrayList<>(
+                List.of(Style.TITLE.of(heading), Style.LEAD.of(standing(session, body)), Style.SPACE.of("")));
         for (AgendaPoint point : session.agenda()) {
-            String badge = outcomes || point.status() != AgendaStatus.DECIDED ? badge(point, Optional.ofNullable(point.round()).map(rounds::get)) : "HEARD";
-            parts.add(Style.ROW.of(point.place() + ". " + titles.say(point.title()), 2).withAside(texts.get("status." + badge)));
+            String badge = outcomes || point.status() != AgendaStatus.DECIDED
+                    ? badge(point, Optional.ofNullable(point.round()).map(rounds::get))
+                    : "HEARD";
+            parts.add(Style.ROW
+                    .of(point.place() + ". " + titles.say(point.title()), 2)
+                    .withAside(texts.get("status." + badge)));
         }
         List<Slide> slides = new SlideBuilder(texts).flow(heading, parts).build();
-        return new Deck("agenda", body.name(), texts.get("council.session.of", dates.day(session.planned())), slides, slides.size());
+        return new Deck(
+                "agenda",
+                body.name(),
+                texts.get("council.session.of", dates.day(session.planned())),
+                slides,
+                slides.size());
     }
 
     private String standing(Session session, Body body) {
@@ -101,7 +134,8 @@ public class Projector {
             return texts.get("slides.session." + session.status(), dates.moment(session.planned()));
         }
         int present = session.presentBySeat().size();
-        int seats = (int) session.seats().stream().filter(it -> it.holder() != null).count();
+        int seats =
+                (int) session.seats().stream().filter(it -> it.holder() != null).count();
         if (body.advisory()) {
             return texts.get("council.session.present", present, seats);
         }
@@ -110,6 +144,10 @@ public class Projector {
     }
 
     private static String badge(AgendaPoint point, Optional<Round> round) {
-        return point.status().badge(point.heard(), round.map(it -> it.end().outcome()).orElse(null), round.map(Round::chosen).orElse(null));
+        return point.status()
+                .badge(
+                        point.heard(),
+                        round.map(it -> it.end().outcome()).orElse(null),
+                        round.map(Round::chosen).orElse(null));
     }
 }

@@ -3,8 +3,8 @@ package org.hito.briefing.slides;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
-import org.hito.briefing.brief.BriefTexts;
 import org.apache.commons.lang3.StringUtils;
+import org.hito.briefing.brief.BriefTexts;
 import org.hito.council.item.Item;
 
 /** The text of a matter, divided into what the council is asked and the summary that supports it. */
@@ -41,6 +41,9 @@ record Question(List<String> asked, List<String> summary) {
 
     private static int last(String key, List<String> lines, BriefTexts texts) {
         String beginning = StringUtils.substringBefore(texts.get(key, ARGUMENT), ARGUMENT);
-        return IntStream.range(0, lines.size()).filter(it -> lines.get(it).startsWith(beginning)).max().orElse(-1);
+        return IntStream.range(0, lines.size())
+                .filter(it -> lines.get(it).startsWith(beginning))
+                .max()
+                .orElse(-1);
     }
 }

@@ -3,6 +3,8 @@ package org.hito.briefing.slides;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.hito.platform.print.Drawing;
 import org.hito.platform.print.Lettering;
 import org.hito.platform.print.PaperDrawing;
@@ -20,18 +22,25 @@ public record Slide(boolean cover, List<Part> parts) {
 
     static final int HEIGHT = 572;
 
+    /** The pixels above the content of a cover, which stands in the middle. */
+    public int indent() {
+        return cover ? (HEIGHT - parts.stream().mapToInt(Part::height).sum()) / 2 : 0;
+    }
+
     /** Sizes are in pixels. The gap follows the last line. */
     public enum Style {
         TITLE(52, 60, 20, true, 0),
         HEADING(38, 46, 14, true, 0),
+        FIGURE(52, 60, 14, true, 0),
         LEAD(34, 44, 14, false, 0),
-        TEXT(30, 40, 12, false, 0),
+        /** Leaves room for a bold label at its beginning. */
+        TEXT(30, 40, 16, false, 24),
         ITEM(30, 40, 8, false, 32),
         /** Has an aside at its right. */
         ROW(30, 38, 18, false, 340),
         LABEL(28, 36, 0, true, 0),
-        DETAIL(28, 36, 10, false, 0),
-        NOTE(24, 30, 12, false, 0),
+        DETAIL(28, 36, 16, false, 0),
+        NOTE(24, 32, 16, false, 0),
         SPACE(24, 24, 0, false, 0);
 
         public final int size;
@@ -62,9 +71,14 @@ public record Slide(boolean cover, List<Part> parts) {
     }
 
     /** A paragraph, or a picture that is as wide as the slide. */
-    public record Part(Style style, List<String> lines, String aside, @Nullable Drawing picture) {
+    public record Part(
+            Style style,
+            List<String> lines,
+            String aside,
+            @Nullable Drawing picture) {
 
         private static final double POINTS_PER_PIXEL = 0.75;
+        private static final Pattern LABEL = Pattern.compile("\\p{Lu}[^.:]{1,40}:(?= )");
 
         /** A picture's shapes are printed as an image, which would be needlessly large at full size. */
         private static final double IMAGE_SCALE = 0.4;
@@ -85,12 +99,24 @@ public record Slide(boolean cover, List<Part> parts) {
             return picture == null ? lines.size() * style.line + style.gap : (int) Math.ceil(picture.height());
         }
 
+        /** The label with which a paragraph begins, such as "Objetivo:", or an empty string. */
+        public String label() {
+            Matcher label = LABEL.matcher(lines.getFirst());
+            return style == Style.TEXT && label.lookingAt() ? label.group() : "";
+        }
+
+        public String afterLabel() {
+            return text().substring(label().length());
+        }
+
         public String text() {
             return String.join("\n", lines);
         }
 
         public PaperDrawing onPaper(String colour) {
-            return PaperDrawing.of(Objects.requireNonNull(picture).withBrand(colour).scaled(IMAGE_SCALE), POINTS_PER_PIXEL / IMAGE_SCALE);
+            return PaperDrawing.of(
+                    Objects.requireNonNull(picture).withBrand(colour).scaled(IMAGE_SCALE),
+                    POINTS_PER_PIXEL / IMAGE_SCALE);
         }
     }
 }

@@ -3,14 +3,14 @@ package org.hito.briefing.slides;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
-import org.hito.platform.print.Drawing;
-import org.hito.platform.print.Ink;
-import org.hito.platform.print.Lettering;
 import org.hito.briefing.brief.Brief.Bar;
 import org.hito.briefing.slides.Slide.Part;
+import org.hito.platform.print.Drawing;
 import org.hito.platform.print.Drawing.Group;
 import org.hito.platform.print.Drawing.Label;
 import org.hito.platform.print.Drawing.Shape;
+import org.hito.platform.print.Ink;
+import org.hito.platform.print.Lettering;
 import org.hito.platform.print.Outline;
 
 /** Draws the bars and the seats of slides. */
@@ -32,28 +32,48 @@ final class SlidePictures {
      * @param whole the value of a full bar, unless another is larger
      */
     static List<Part> bars(List<Bar> bars, double whole) {
-        double left = GAP + Math.min(LONGEST_NAME, bars.stream().mapToDouble(it -> NAME.width(it.label())).max().orElse(0));
-        double length = Slide.WIDTH - left - GAP - bars.stream().mapToDouble(it -> VALUE.width(it.text())).max().orElse(0);
-        double largest = Math.max(whole, bars.stream().mapToDouble(Bar::value).max().orElse(0));
-        return bars.stream().map(it -> bar(it, left, length, largest)).toList();
+        double left = GAP
+                + Math.min(
+                        LONGEST_NAME,
+                        bars.stream()
+                                .mapToDouble(it -> NAME.width(it.label()))
+                                .max()
+                                .orElse(0));
+        double length = Slide.WIDTH
+                - left
+                - GAP
+                - bars.stream().mapToDouble(it -> VALUE.width(it.text())).max().orElse(0);
+        double largest =
+                Math.max(whole, bars.stream().mapToDouble(Bar::value).max().orElse(0));
+        return bars.stream()
+                .map(it -> bar(it, left, length, largest, whole > 0))
+                .toList();
     }
 
-    private static Part bar(Bar bar, double left, double length, double largest) {
-        List<Shape> shapes = new ArrayList<>(List.of(Shape.filled(Outline.box(left, 6, length, BAR, 4), Ink.PANEL)));
+    private static Part bar(Bar bar, double left, double length, double largest, boolean track) {
+        List<Shape> shapes = new ArrayList<>(
+                List.of(Shape.filled(Outline.box(left, 6, track ? length : 2, BAR, 4), track ? Ink.PANEL : Ink.FAINT)));
         if (bar.value() > 0) {
-            shapes.add(Shape.filled(Outline.box(left, 6, Math.max(4, length * bar.value() / largest), BAR, 4), Ink.BRAND));
+            shapes.add(Shape.filled(
+                    Outline.box(left, 6, Math.max(4, length * bar.value() / largest), BAR, 4), Ink.BRAND));
         }
         List<Label> labels = List.of(
                 new Label(0, BASELINE, NAME.wrap(bar.label(), LONGEST_NAME, 1).getFirst(), NAME, Ink.TEXT),
                 new Label(Slide.WIDTH - VALUE.width(bar.text()), BASELINE, bar.text(), VALUE, Ink.TEXT));
-        return Part.of(new Drawing(Slide.WIDTH, ROW, bar.label() + ": " + bar.text(), List.of(new Group(shapes, labels))));
+        return Part.of(
+                new Drawing(Slide.WIDTH, ROW, bar.label() + ": " + bar.text(), List.of(new Group(shapes, labels))));
     }
 
     /** A circle for each seat. The first ones are filled, so that none stands for a person. */
     static Part seats(int voted, int seats, String description) {
         double pitch = Math.min(ROW + 6, (double) Slide.WIDTH / Math.max(1, seats));
         List<Shape> circles = IntStream.range(0, seats)
-                .mapToObj(it -> new Shape(Outline.circle(pitch * (it + 0.4) + 2, 26, pitch * 0.38), it < voted ? Ink.BRAND : Ink.NONE, Ink.BRAND, 3, 0))
+                .mapToObj(it -> new Shape(
+                        Outline.circle(pitch * (it + 0.4) + 2, 26, pitch * 0.38),
+                        it < voted ? Ink.BRAND : Ink.NONE,
+                        Ink.BRAND,
+                        3,
+                        0))
                 .toList();
         return Part.of(new Drawing(Slide.WIDTH, ROW + GAP, description, List.of(new Group(circles, List.of()))));
     }

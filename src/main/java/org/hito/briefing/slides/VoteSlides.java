@@ -9,20 +9,20 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.hito.briefing.brief.BriefTexts;
-import org.hito.council.rule.ChoiceCount;
-import org.hito.council.rule.RuleMessage;
-import org.hito.platform.i18n.DateFormatter;
-import org.springframework.context.MessageSource;
-import org.springframework.context.i18n.LocaleContextHolder;
-import org.springframework.stereotype.Component;
 import org.hito.briefing.brief.Brief.Bar;
+import org.hito.briefing.brief.BriefTexts;
 import org.hito.briefing.slides.Slide.Part;
 import org.hito.briefing.slides.Slide.Style;
 import org.hito.council.round.Condition;
 import org.hito.council.round.Round;
+import org.hito.council.rule.ChoiceCount;
 import org.hito.council.rule.Outcome;
+import org.hito.council.rule.RuleMessage;
 import org.hito.council.rule.Vote;
+import org.hito.platform.i18n.DateFormatter;
+import org.springframework.context.MessageSource;
+import org.springframework.context.i18n.LocaleContextHolder;
+import org.springframework.stereotype.Component;
 
 /** Shows a session's vote and its result. It names no voter, and shows no count that the round's rule withholds. */
 @Component
@@ -58,7 +58,8 @@ class VoteSlides {
                     .map(it -> texts.get("Vote." + it) + ": " + round.tally().count(it))
                     .collect(Collectors.joining(" · "))));
         }
-        Optional.ofNullable(round.consentUntil()).ifPresent(it -> parts.add(Style.LABEL.of(texts.get("council.consent.until", dates.time(it)))));
+        Optional.ofNullable(round.consentUntil())
+                .ifPresent(it -> parts.add(Style.LABEL.of(texts.get("council.consent.until", dates.time(it)))));
         parts.add(Style.SPACE.of(""));
         parts.addAll(asked);
         SlideBuilder slides = new SlideBuilder(texts).flow(texts.get("council.round.asked"), parts);
@@ -72,10 +73,13 @@ class VoteSlides {
     List<Slide> result(Round round, String badge) {
         Outcome outcome = round.end().outcome();
         boolean plain = outcome != null && round.choice() == null;
-        List<Part> parts = new ArrayList<>(List.of(Style.TITLE.of(texts.get("status." + (plain ? Objects.requireNonNull(outcome).badge(round.item().aboutRequest()) : badge)))));
-        List<RuleMessage> sentences = round.explanation().forReader(round.secrecy().countIsSealed());
+        List<Part> parts = new ArrayList<>(List.of(Style.TITLE.of(texts.get("status."
+                + (plain ? Objects.requireNonNull(outcome).badge(round.item().aboutRequest()) : badge)))));
+        List<RuleMessage> sentences =
+                round.explanation().forReader(round.secrecy().countIsSealed());
         // The bars replace the last sentence of a decision, which lists the same counts.
-        sentences.subList(0, plain ? 0 : sentences.size() - (outcome == null ? 0 : 1))
+        sentences
+                .subList(0, plain ? 0 : sentences.size() - (outcome == null ? 0 : 1))
                 .forEach(it -> parts.add(Style.TEXT.of(it.in(messages, LocaleContextHolder.getLocale()))));
         if (outcome != null) {
             parts.addAll(count(round));
@@ -91,13 +95,16 @@ class VoteSlides {
         if (choice != null) {
             IntStream.rangeClosed(1, choice.choice().options().size())
                     .filter(it -> !choice.withdrawn().contains(it))
-                    .mapToObj(it -> bar(choice.choice().option(it).name(), choice.result().votes().get(it - 1)))
+                    .mapToObj(it -> bar(
+                            choice.choice().option(it).name(),
+                            choice.result().votes().get(it - 1)))
                     .sorted(Comparator.comparingDouble(it -> -it.value()))
                     .forEach(bars::add);
         }
         Stream.of(choice == null ? Vote.values() : new Vote[] {Vote.ABSTAIN})
                 .filter(it -> round.tally().count(it) > 0)
-                .forEach(it -> bars.add(bar(texts.get("Vote." + it), round.tally().count(it))));
+                .forEach(it ->
+                        bars.add(bar(texts.get("Vote." + it), round.tally().count(it))));
         return SlidePictures.bars(bars, round.tally().cast());
     }
 

@@ -285,8 +285,9 @@ class CouncilRecords implements RecordDeclaration {
                         List.of(ROUND),
                         List.of(ShareDecision.SHARED_WITH),
                         LAST,
-                        ofRound("SELECT s.round, to_json(s.initiatives)::text AS \"sharedWith:json\", i.initiative, i.body"
-                                + OF_ROUND + "JOIN council_shared_decision s ON s.round = r.id")),
+                        ofRound(
+                                "SELECT s.round, to_json(s.initiatives)::text AS \"sharedWith:json\", i.initiative, i.body"
+                                        + OF_ROUND + "JOIN council_shared_decision s ON s.round = r.id")),
                 new Comparison(
                         "withdrawn-ballot",
                         Set.of(

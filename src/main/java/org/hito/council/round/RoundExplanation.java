@@ -30,7 +30,8 @@ public final class RoundExplanation {
      */
     public List<RuleMessage> forReader(boolean sealed) {
         return sentences(sealed).stream()
-                .map(it -> round.call().inSession() && it.key().equals("council.tally.quorum.missing") ? inRoom(it) : it)
+                .map(it ->
+                        round.call().inSession() && it.key().equals("council.tally.quorum.missing") ? inRoom(it) : it)
                 .toList();
     }
 

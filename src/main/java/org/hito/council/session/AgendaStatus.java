@@ -1,8 +1,8 @@
 package org.hito.council.session;
 
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 import org.hito.council.rule.Outcome;
+import org.jspecify.annotations.Nullable;
 
 /** The status of an agenda item. */
 public enum AgendaStatus {

@@ -21,12 +21,16 @@ public class ProjectionTable {
         if (session.status() != SessionStatus.OPEN) {
             return Optional.empty();
         }
-        return session.openPoint().or(() -> jdbc.sql("SELECT number FROM council_session_projection WHERE session = ?")
-                .param(session.id())
-                .query(Integer.class)
-                .optional()
-                .flatMap(number -> session.agenda().stream().filter(it -> it.number() == number).findFirst())
-                .filter(it -> it.status() == AgendaStatus.WAITING || (it.round() != null && it.status() != AgendaStatus.LEFT_OUT)));
+        return session.openPoint()
+                .or(() -> jdbc.sql("SELECT number FROM council_session_projection WHERE session = ?")
+                        .param(session.id())
+                        .query(Integer.class)
+                        .optional()
+                        .flatMap(number -> session.agenda().stream()
+                                .filter(it -> it.number() == number)
+                                .findFirst())
+                        .filter(it -> it.status() == AgendaStatus.WAITING
+                                || (it.round() != null && it.status() != AgendaStatus.LEFT_OUT)));
     }
 
     /** A ruling ends when another point is shown, because whoever left may have come back. */
@@ -39,7 +43,9 @@ public class ProjectionTable {
     }
 
     public void showAgenda(UUID session) {
-        jdbc.sql("DELETE FROM council_session_projection WHERE session = ?").param(session).update();
+        jdbc.sql("DELETE FROM council_session_projection WHERE session = ?")
+                .param(session)
+                .update();
     }
 
     public List<String> cleared(UUID session, int number) {
@@ -51,7 +57,8 @@ public class ProjectionTable {
 
     public void clear(UUID session, int number, String visit) {
         show(session, number);
-jdbc.sql("UPDATE council_session_projection SET cleared = array_append(cleared, ?) WHERE session = ?").params(visit, session)
+        jdbc.sql("UPDATE council_session_projection SET cleared = array_append(cleared, ?) WHERE session = ?")
+                .params(visit, session)
                 .update();
     }
 }

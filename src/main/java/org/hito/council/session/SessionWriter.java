@@ -77,7 +77,7 @@ public class SessionWriter {
 
     /** Opens an information-only item and stores how many seats are present. */
     public void openWithoutVote(UUID session, int number, int present) {
- projection.show(session, number);
+        projection.show(session, number);
         jdbc.update(
                 "UPDATE council_session_point SET status = 'OPEN', present = ? WHERE session = ? AND number = ?",
                 present,
@@ -138,9 +138,9 @@ public class SessionWriter {
     }
 
     public void point(UUID session, int number, AgendaStatus status) {
- if (status == AgendaStatus.OPEN) {
- projection.show(session, number);
-}
+        if (status == AgendaStatus.OPEN) {
+            projection.show(session, number);
+        }
         jdbc.update(
                 "UPDATE council_session_point SET status = ? WHERE session = ? AND number = ?",
                 status.name(),

@@ -1,7 +1,7 @@
 package org.hito.creation.map;
 
-import org.hito.platform.print.Drawing;
 import java.util.Optional;
+import org.hito.platform.print.Drawing;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;

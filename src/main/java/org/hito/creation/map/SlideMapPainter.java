@@ -1,5 +1,7 @@
 package org.hito.creation.map;
 
+import java.awt.geom.Point2D;
+import java.awt.geom.Rectangle2D;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -7,17 +9,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Collectors;
-import org.hito.platform.print.Drawing;
-import org.hito.platform.print.Ink;
-import java.awt.geom.Point2D;
 import org.hito.creation.map.ClusterMap.Role;
 import org.hito.creation.map.MapContent.Component;
 import org.hito.creation.map.MapContent.Connection;
+import org.hito.platform.print.Drawing;
 import org.hito.platform.print.Drawing.Group;
 import org.hito.platform.print.Drawing.Label;
 import org.hito.platform.print.Drawing.Shape;
+import org.hito.platform.print.Ink;
 import org.hito.platform.print.Outline;
-import java.awt.geom.Rectangle2D;
 
 /**
  * Draws the desired map for a projector, where the full one would be unreadable: three columns, with the outputs in the
@@ -56,7 +56,11 @@ final class SlideMapPainter {
         legend(drawn.size());
         String names = content.components().stream()
                 .filter(placed::containsKey)
-                .map(it -> "%s (%s, %s)".formatted(it.name(), texts.message("creation.map." + it.role()), texts.message("creation.map.box." + style(it))))
+                .map(it -> "%s (%s, %s)"
+                        .formatted(
+                                it.name(),
+                                texts.message("creation.map." + it.role()),
+                                texts.message("creation.map.box." + style(it))))
                 .collect(Collectors.joining("; "));
         return new Drawing(WIDTH, HEIGHT, names, List.of(new Group(shapes, labels)));
     }
@@ -66,7 +70,9 @@ final class SlideMapPainter {
         labels.add(new Label(x, TOP - 5, texts.message("creation.map." + role), Card.STRONG, Ink.MUTED));
         List<Component> shown = new ArrayList<>();
         double free = BOTTOM - TOP + GAP;
-        for (Component component : content.in(role).stream().sorted(Comparator.comparing(it -> !it.missing())).toList()) {
+        for (Component component : content.in(role).stream()
+                .sorted(Comparator.comparing(it -> !it.missing()))
+                .toList()) {
             if (height(component) + GAP <= free) {
                 shown.add(component);
                 free -= height(component) + GAP;
@@ -74,7 +80,8 @@ final class SlideMapPainter {
         }
         double y = TOP;
         for (Component component : shown) {
-            Rectangle2D box = new Rectangle2D.Double(x, y, COLUMN, height(component) + Math.min(free / shown.size(), 14));
+            Rectangle2D box =
+                    new Rectangle2D.Double(x, y, COLUMN, height(component) + Math.min(free / shown.size(), 14));
             card(component, box);
             y = box.getMaxY() + GAP;
         }
@@ -95,7 +102,8 @@ final class SlideMapPainter {
     private void arrow(Connection connection) {
         Rectangle2D from = Objects.requireNonNull(placed.get(connection.from()));
         Rectangle2D to = Objects.requireNonNull(placed.get(connection.to()));
-        shapes.addAll(ArrowStyle.of(connection, MapState.SHOULD_BE).arrow(List.of(port(from, to), port(to, from)), false));
+        shapes.addAll(
+                ArrowStyle.of(connection, MapState.SHOULD_BE).arrow(List.of(port(from, to), port(to, from)), false));
     }
 
     /** On the side that faces the other box, and a little towards it, so that arrows do not share a point. */
@@ -113,8 +121,14 @@ final class SlideMapPainter {
             labels.add(label);
             x = label.x() + label.width() + 7;
         }
-        if (placed.size() < content.components().size() || connections < content.connections().size()) {
-            String part = texts.message("creation.map.part", placed.size(), content.components().size(), connections, content.connections().size());
+        if (placed.size() < content.components().size()
+                || connections < content.connections().size()) {
+            String part = texts.message(
+                    "creation.map.part",
+                    placed.size(),
+                    content.components().size(),
+                    connections,
+                    content.connections().size());
             labels.add(new Label(WIDTH - 1 - Card.TEXT.width(part), baseline, part, Card.TEXT, Ink.MUTED));
         }
     }

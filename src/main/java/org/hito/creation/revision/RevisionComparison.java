@@ -1,6 +1,5 @@
 package org.hito.creation.revision;
 
-import tools.jackson.databind.JsonNode;
 import java.io.File;
 import java.util.List;
 import java.util.Map;
@@ -30,6 +29,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Compares a revision's answers with those that were in force. Callers check access. */

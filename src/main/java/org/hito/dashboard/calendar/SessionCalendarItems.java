@@ -23,7 +23,8 @@ import org.springframework.stereotype.Component;
 @Component
 class SessionCalendarItems {
 
-    private static final String DAYS = """
+    private static final String DAYS =
+            """
             SELECT *, %2$s AS seen, EXISTS (%4$s) AS own_items FROM (
               SELECT s.id, s.body, s.secretary, s.secretary_left, s.planned, s.minutes, b.name AS council, s.place, s.mode, s.ended IS NOT NULL AS over,
                 row_number() OVER (PARTITION BY span.first ORDER BY s.planned, b.name || ', ' || s.place COLLATE "C", s.id) AS number

@@ -45,7 +45,8 @@ class OrganisationList {
                                         : " AND lower(municipality) = lower(:municipality)")
                                 + (filter.initiative() == null
                                         ? ""
-                                        : " AND EXISTS (SELECT 1 FROM actor a WHERE a.organisation = o.id AND a.initiative = :initiative AND " + (contributors ? "true" : ParticipantTable.NO_MERE_CONTRIBUTOR) + ")")
+                                        : " AND EXISTS (SELECT 1 FROM actor a WHERE a.organisation = o.id AND a.initiative = :initiative AND "
+                                                + (contributors ? "true" : ParticipantTable.NO_MERE_CONTRIBUTOR) + ")")
                                 + (filter.taxId() == null ? "" : " AND id = CAST(:numbered AS uuid)"),
                         OrganisationTable::row)
                 .param("words", SearchPatterns.all(name))

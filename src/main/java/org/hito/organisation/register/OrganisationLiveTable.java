@@ -1,7 +1,6 @@
 package org.hito.organisation.register;
 
 import org.hito.audit.record.LiveTable;
-import org.hito.initiative.InitiativeAccess;
 import org.hito.platform.colombia.TaxId;
 
 /** Defines the table of organisations that Excel and Power BI read through the REST API. It includes no contact persons. */

@@ -207,8 +207,11 @@ class OrganisationTable {
     private record TakesPart(UUID organisation) {}
 
     boolean doesMoreThanContribute(UUID organisation, UUID initiative) {
-        return jdbc.sql("SELECT EXISTS (SELECT 1 FROM actor a WHERE a.organisation = ? AND a.initiative = ? AND " + ParticipantTable.NO_MERE_CONTRIBUTOR + ")")
-                .params(organisation, initiative).query(Boolean.class).single();
+        return jdbc.sql("SELECT EXISTS (SELECT 1 FROM actor a WHERE a.organisation = ? AND a.initiative = ? AND "
+                        + ParticipantTable.NO_MERE_CONTRIBUTOR + ")")
+                .params(organisation, initiative)
+                .query(Boolean.class)
+                .single();
     }
 
     /** The organisation's values for the audit log. */

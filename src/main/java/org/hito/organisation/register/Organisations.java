@@ -139,8 +139,10 @@ public class Organisations implements SubjectLoader<Organisation> {
     public Optional<SqlSource<Organisation>> source(OrganisationFilter filter) {
         requireReader();
         return filter.initiative() == null
- ? Optional.of(list.source(filter, true))
- : seen(List.of(filter.initiative())).stream().findFirst().map(it -> list.source(filter, !access.sight(it).submittedOnly()));
+                ? Optional.of(list.source(filter, true))
+                : seen(List.of(filter.initiative())).stream()
+                        .findFirst()
+                        .map(it -> list.source(filter, !access.sight(it).submittedOnly()));
     }
 
     /** The filter options for the current user. */
@@ -247,8 +249,9 @@ public class Organisations implements SubjectLoader<Organisation> {
     /** The initiatives in which it participates and that the current user sees. */
     public List<Initiative> initiatives(Organisation organisation) {
         return seen(table.initiatives(organisation.id())).stream()
- .filter(it -> !access.sight(it).submittedOnly() || table.doesMoreThanContribute(organisation.id(), it.id()))
- .toList();
+                .filter(it ->
+                        !access.sight(it).submittedOnly() || table.doesMoreThanContribute(organisation.id(), it.id()))
+                .toList();
     }
 
     /** All of its initiatives, for the organisation's own users. */

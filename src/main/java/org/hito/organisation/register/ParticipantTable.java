@@ -1,12 +1,12 @@
 package org.hito.organisation.register;
 
-import org.hito.initiative.InitiativeAccess;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.stream.Collectors;
+import org.hito.initiative.InitiativeAccess;
 import org.hito.platform.lock.InitiativeLocks;
 import org.hito.platform.sql.Rows;
 import org.jspecify.annotations.Nullable;
@@ -18,10 +18,12 @@ import org.springframework.stereotype.Component;
 class ParticipantTable {
 
     /** The condition that {@code actor a} does more than contribute. Councils read only those. */
-    static final String NO_MERE_CONTRIBUTOR = "(a.joined OR NOT EXISTS (SELECT 1 FROM actor_standing s WHERE s.actor = a.id AND s.standing = 'CONTRIBUTOR'))";
+    static final String NO_MERE_CONTRIBUTOR =
+            "(a.joined OR NOT EXISTS (SELECT 1 FROM actor_standing s WHERE s.actor = a.id AND s.standing = 'CONTRIBUTOR'))";
 
     /** The condition that the current user may read that {@code actor a} is in the register of {@code initiative i}. */
-    static final String SEEN = "(%s AND (%s OR %s))".formatted(InitiativeAccess.SEEN, NO_MERE_CONTRIBUTOR, InitiativeAccess.WORK_SEEN);
+    static final String SEEN =
+            "(%s AND (%s OR %s))".formatted(InitiativeAccess.SEEN, NO_MERE_CONTRIBUTOR, InitiativeAccess.WORK_SEEN);
 
     private static final Rows<Commitment> COMMITMENT = Rows.of(Commitment.class);
     private static final Rows<ClusterParticipant> PARTICIPANT = Rows.of(ClusterParticipant.class);

@@ -35,10 +35,22 @@ public record Drawing(double width, double height, String description, List<Grou
 
         private Group scaled(double by) {
             return new Group(
-                    shapes.stream().map(it -> new Shape(it.outline().scaled(by), it.fill(), it.stroke(), it.weight() * by, it.dash() * by)).toList(),
-                    labels.stream().map(it -> new Label(it.x() * by, it.y() * by, it.text(),
-                            new Lettering(it.lettering().size() * by, it.lettering().bold()), it.ink())).toList(),
-                    link, faded);
+                    shapes.stream()
+                            .map(it -> new Shape(
+                                    it.outline().scaled(by), it.fill(), it.stroke(), it.weight() * by, it.dash() * by))
+                            .toList(),
+                    labels.stream()
+                            .map(it -> new Label(
+                                    it.x() * by,
+                                    it.y() * by,
+                                    it.text(),
+                                    new Lettering(
+                                            it.lettering().size() * by,
+                                            it.lettering().bold()),
+                                    it.ink()))
+                            .toList(),
+                    link,
+                    faded);
         }
     }
 
@@ -100,7 +112,12 @@ public record Drawing(double width, double height, String description, List<Grou
     }
 
     public Drawing scaled(double factor) {
-        return new Drawing(width * factor, height * factor, description, groups.stream().map(it -> it.scaled(factor)).toList(), brand);
+        return new Drawing(
+                width * factor,
+                height * factor,
+                description,
+                groups.stream().map(it -> it.scaled(factor)).toList(),
+                brand);
     }
 
     public PaperDrawing onPaper() {

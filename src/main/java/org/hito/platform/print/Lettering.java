@@ -67,7 +67,9 @@ public record Lettering(double size, boolean bold) {
         if (lines.size() <= mostLines) {
             return lines;
         }
-        lines.set(mostLines - 1, wrap(lines.get(mostLines - 1), width - width("…")).getFirst() + "…");
+        lines.set(
+                mostLines - 1,
+                wrap(lines.get(mostLines - 1), width - width("…")).getFirst() + "…");
         return lines.subList(0, mostLines);
     }
 

@@ -37,7 +37,7 @@ public class CouncilFixture {
 
     private static final String SUMMARY = "Resumen para el consejo";
 
-private final Community community;
+    private final Community community;
     private final JdbcClient jdbc;
     private final OpenItem openItem;
     private final Processes processes;
@@ -199,7 +199,8 @@ private final Community community;
         return ask(body, initiative, director, Phase.MOBILISATION, submission, parties, SUMMARY);
     }
 
-    private UUID ask(UUID body, UUID initiative, UUID director, Phase phase, int submission, List<String> parties, String text) {
+    private UUID ask(
+            UUID body, UUID initiative, UUID director, Phase phase, int submission, List<String> parties, String text) {
         UUID opened = openItem.execute(new Question(
                 body,
                 MatterType.MILESTONE,
@@ -207,7 +208,8 @@ private final Community community;
                 phase,
                 initiative,
                 submission,
-                "M1 Actores movilizados", text,
+                "M1 Actores movilizados",
+                text,
                 List.of(new ItemDocument("Expediente", "/initiatives", "00")),
                 parties,
                 director,
@@ -220,13 +222,15 @@ private final Community community;
     }
 
     /** Submits the milestone of another phase of the same initiative. */
-    public UUID submitMilestone(SubmittedMilestone council, Phase phase) { return submitMilestone(council, phase, SUMMARY); }
+    public UUID submitMilestone(SubmittedMilestone council, Phase phase) {
+        return submitMilestone(council, phase, SUMMARY);
+    }
 
- public UUID submitMilestone(SubmittedMilestone council, Phase phase, String text) {
+    public UUID submitMilestone(SubmittedMilestone council, Phase phase, String text) {
         return as(
                 council.director(),
-                () -> community.inTransaction(
-                        () -> ask(council.body(), council.initiative(), council.director(), phase, 1, List.of(), text)));
+                () -> community.inTransaction(() ->
+                        ask(council.body(), council.initiative(), council.director(), phase, 1, List.of(), text)));
     }
 
     /** Opens a strategic matter in the body, unrelated to any initiative. */

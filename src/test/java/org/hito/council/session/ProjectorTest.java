@@ -1,22 +1,22 @@
 package org.hito.council.session;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.get;
+import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.put;
+
 import java.util.HashSet;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
 import java.util.UUID;
+import org.hito.council.rule.BallotsShown;
 import org.hito.council.rule.CouncilRule;
 import org.hito.council.rule.Rules;
 import org.hito.testing.Answer;
+import org.hito.testing.Depth;
 import org.hito.testing.PdfText;
 import org.hito.testing.PdfUa;
 import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.get;
-import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.put;
-
-import org.hito.council.rule.BallotsShown;
-import org.hito.testing.Depth;
 
 class ProjectorTest extends SessionFixture {
 
@@ -49,7 +49,9 @@ class ProjectorTest extends SessionFixture {
         assertThat(wall(secretary)).contains("Aprobado con condiciones", "Aprobar con condiciones 3", CONDITION);
 
         send(200, secretary, session + "/agenda/present", "{}");
-        assertThat(wall(secretary)).contains("Orden del día", "Aprobado con condiciones").doesNotContain(CONDITION);
+        assertThat(wall(secretary))
+                .contains("Orden del día", "Aprobado con condiciones")
+                .doesNotContain(CONDITION);
         assertThat(differences()).isEmpty();
     }
 
@@ -66,7 +68,9 @@ class ProjectorTest extends SessionFixture {
         client.refused(403, member(3), get(slides), null);
         client.refused(404, stranger, get(slides), null);
         byte[] pdf = mvc.perform(get(slides).header("Authorization", "Bearer " + client.token(council.director())))
-                .andReturn().getResponse().getContentAsByteArray();
+                .andReturn()
+                .getResponse()
+                .getContentAsByteArray();
         PdfUa.assertConforms(pdf);
         assertThat(PdfText.withinPages(pdf)).contains(SUMMARY);
     }
@@ -172,10 +176,15 @@ class ProjectorTest extends SessionFixture {
             String wall = wall(secretary);
             boolean decided = votes > 0 && !fixture.last(council).open();
             assertThat(wall).as(name).contains("M1 Actores movilizados").doesNotContain(GUEST, GROUNDS, "impedi");
-            council.members().forEach(it -> assertThat(wall).as(name).doesNotContain(people.find(it).orElseThrow().displayName()));
+            council.members()
+                    .forEach(it -> assertThat(wall)
+                            .as(name)
+                            .doesNotContain(people.find(it).orElseThrow().displayName()));
             assertThat(wall.contains(SUMMARY)).as(name).isEqualTo(!unconfirmed && !decided);
             boolean counted = !unconfirmed && (decided || (votes > 0 && !secret && shown != BallotsShown.AT_CLOSING));
-            assertThat(List.of(wall.contains(CONDITION), wall.contains("con condiciones"))).as(name).containsOnly(counted);
+            assertThat(List.of(wall.contains(CONDITION), wall.contains("con condiciones")))
+                    .as(name)
+                    .containsOnly(counted);
             if (recused.contains(0)) {
                 assertThat(wall(member(0))).as(name).doesNotContain(SUMMARY, CONDITION, "con condiciones");
             } else {
@@ -187,7 +196,8 @@ class ProjectorTest extends SessionFixture {
     private void vote(String round, int member) {
         client.ok(member(member), put(round + "/ballot"), """
                 {"data":{"vote":"APPROVE_WITH_CONDITIONS","grounds":"%s","conditions":[{"text":"%s","due":"%s"}]}}
-                """.formatted(GROUNDS, CONDITION, calendar.today().plusDays(30)));
+                """.formatted(
+                        GROUNDS, CONDITION, calendar.today().plusDays(30)));
     }
 
     private String wall(UUID operator) {

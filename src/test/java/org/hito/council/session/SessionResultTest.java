@@ -28,7 +28,8 @@ class SessionResultTest extends SessionFixture {
         fixture.vote(council, 2, Vote.APPROVE_WITH_CONDITIONS);
         send(200, secretary, session + "/items/1/unanimous-hands", "{}");
 
-        Object notice = mvc.perform(post(session.replace("/api", "") + "/items/1/count").with(as.visitor(secretary)))
+        Object notice = mvc.perform(
+                        post(session.replace("/api", "") + "/items/1/count").with(as.visitor(secretary)))
                 .andReturn()
                 .getFlashMap()
                 .get("notice");

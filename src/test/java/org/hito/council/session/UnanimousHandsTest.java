@@ -68,8 +68,8 @@ class UnanimousHandsTest extends SessionFixture {
         UUID substitute = fixture.person("substitute", null);
         client.ok(
                 member(4),
-                put("/api/bodies/" + council.body()
-                        + "/seats/" + council.seats().get(4) + "/substitute"),
+                put("/api/bodies/" + council.body() + "/seats/"
+                        + council.seats().get(4) + "/substitute"),
                 "{\"person\":\"" + username(substitute) + "\"}");
         send(200, member(1), session + "/items/1/recusals", "{'grounds':'Mi entidad es parte'}");
         clock.moveTo(planned);

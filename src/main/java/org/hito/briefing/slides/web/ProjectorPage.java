@@ -1,14 +1,14 @@
 package org.hito.briefing.slides.web;
 
+import org.hito.briefing.slides.Projector;
+import org.hito.council.session.Session;
 import org.hito.council.session.SessionAccess;
 import org.hito.platform.Ids;
 import org.hito.platform.past.TodayOnly;
 import org.springframework.stereotype.Controller;
+import org.springframework.ui.Model;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
-import org.hito.briefing.slides.Projector;
-import org.hito.council.session.Session;
-import org.springframework.ui.Model;
 
 /** The read-only page for a session's projector. Only its officers may open it. */
 @Controller

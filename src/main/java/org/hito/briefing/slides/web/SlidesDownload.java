@@ -1,10 +1,14 @@
 package org.hito.briefing.slides.web;
 
+import io.swagger.v3.oas.annotations.Operation;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 import java.util.Map;
 import org.hito.briefing.brief.BriefTexts;
+import org.hito.briefing.slides.Deck;
 import org.hito.briefing.slides.MatterSlides;
+import org.hito.briefing.slides.Slide;
+import org.hito.council.item.Item;
 import org.hito.council.round.RoundAccess;
 import org.hito.platform.Ids;
 import org.hito.platform.community.CommunityProfile;
@@ -15,33 +19,29 @@ import org.hito.platform.print.PdfSheet;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.http.ContentDisposition;
 import org.springframework.http.HttpHeaders;
+import org.springframework.http.MediaType;
 import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RestController;
-import io.swagger.v3.oas.annotations.Operation;
-import org.hito.briefing.slides.Deck;
-import org.hito.briefing.slides.Slide;
-import org.hito.council.item.Item;
-import org.springframework.http.MediaType;
 
 /** Downloads a matter's slides, for everyone who may read its documents. */
 @RestController
 @TodayOnly
 class SlidesDownload {
 
-    
     private final RoundAccess access;
-    
+
     private final MatterSlides slides;
     private final PdfPrinter printer;
     private final CommunityProfile community;
     private final BriefTexts texts;
 
-    SlidesDownload(RoundAccess access, MatterSlides slides, PdfPrinter printer, CommunityProfile community, BriefTexts texts) {
-        
+    SlidesDownload(
+            RoundAccess access, MatterSlides slides, PdfPrinter printer, CommunityProfile community, BriefTexts texts) {
+
         this.access = access;
-        
+
         this.slides = slides;
         this.printer = printer;
         this.community = community;
@@ -62,11 +62,19 @@ class SlidesDownload {
                 "language", language.getLanguage(),
                 "colour", community.onPaper().hex(),
                 "community", community.name());
-        String name = texts.get("slides.file", deck.header().replaceAll("[^\\p{L}\\p{N}]+", " ").strip()) + ".pdf";
+        String name = texts.get(
+                        "slides.file",
+                        deck.header().replaceAll("[^\\p{L}\\p{N}]+", " ").strip()) + ".pdf";
         return ResponseEntity.ok()
                 .contentType(MediaType.APPLICATION_PDF)
-                .header(HttpHeaders.CONTENT_DISPOSITION, ContentDisposition.attachment().filename(name, StandardCharsets.UTF_8).build().toString())
-                .body(printer.print(new PdfSheet("briefing/slides-paper", values, language, item.id(), item.submittedAt())));
+                .header(
+                        HttpHeaders.CONTENT_DISPOSITION,
+                        ContentDisposition.attachment()
+                                .filename(name, StandardCharsets.UTF_8)
+                                .build()
+                                .toString())
+                .body(printer.print(
+                        new PdfSheet("briefing/slides-paper", values, language, item.id(), item.submittedAt())));
     }
 
     @GetMapping("/items/{id}/slides.pdf")

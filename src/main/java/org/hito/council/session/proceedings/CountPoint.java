@@ -113,7 +113,8 @@ public class CountPoint implements ButtonCommand<PointContext, None>, SubjectLoa
     @Override
     public boolean needsConfirmation(PointContext context) {
         Round round = context.roles().voting();
-        return round != null && (!round.tally().quorum() || !losses(round, context.point()).isEmpty());
+        return round != null
+                && (!round.tally().quorum() || !losses(round, context.point()).isEmpty());
     }
 
     @Override

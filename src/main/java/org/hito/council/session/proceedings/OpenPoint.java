@@ -97,7 +97,9 @@ public class OpenPoint implements InputCommand<PointContext, SessionTextRequest,
         }
         AgendaPoint opened =
                 access.visible(context.session().id()).point(context.point().number());
-        return opened.status() == AgendaStatus.NO_QUORUM ? standard.notice("council.session.no-quorum", "warm") : standard;
+        return opened.status() == AgendaStatus.NO_QUORUM
+                ? standard.notice("council.session.no-quorum", "warm")
+                : standard;
     }
 
     /** For the process task. The caller completes it with the returned variables. */

@@ -72,7 +72,9 @@ class RecordUnanimousHands implements ButtonCommand<PointContext, None> {
                 .unless(voting == null && item.secret(), () -> new StateConflict("problem.secret-vote"))
                 .unless(item.choice() != null, () -> new StateConflict("problem.asks-to-choose"))
                 .and(matters.conductOfVote(item, context.roles().person()))
-                .unless(voting != null && voting.consentUntil() != null, () -> new StateConflict("problem.consent-open"))
+                .unless(
+                        voting != null && voting.consentUntil() != null,
+                        () -> new StateConflict("problem.consent-open"))
                 .unless(
                         voting != null && voting.allPresentVoted(),
                         () -> StateConflict.harmless("problem.all-present-voted"));

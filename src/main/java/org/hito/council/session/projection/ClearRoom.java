@@ -1,6 +1,7 @@
 package org.hito.council.session.projection;
 
 import com.fasterxml.jackson.annotation.JsonAnySetter;
+import io.swagger.v3.oas.annotations.media.Schema;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -16,12 +17,11 @@ import org.hito.council.session.PointContext;
 import org.hito.council.session.ProjectionTable;
 import org.hito.council.session.SessionAuditWriter;
 import org.hito.council.session.SessionStatus;
+import org.hito.council.session.projection.Onlookers.Onlooker;
 import org.hito.platform.Permission;
 import org.hito.platform.problem.NotAllowed;
 import org.hito.platform.problem.StateConflict;
 import org.jspecify.annotations.Nullable;
-import org.hito.council.session.projection.Onlookers.Onlooker;
-import io.swagger.v3.oas.annotations.media.Schema;
 
 /** The chair confirms that a point's recused members have left the room, and that its guests may stay. */
 @CommandRoute(
@@ -34,7 +34,10 @@ public class ClearRoom implements InputCommand<PointContext, ClearRoom.Request, 
 
     /** @param people the names that the chair was shown, separated by "; ". If they are given and have changed, nothing is confirmed */
     @Schema(name = "RoomClearance")
-    public record Request(@Nullable String people, @JsonAnySetter @Schema(hidden = true) @Nullable Map<String, @Nullable Object> others) implements ExtraKeys {}
+    public record Request(
+            @Nullable String people,
+            @JsonAnySetter @Schema(hidden = true) @Nullable Map<String, @Nullable Object> others)
+            implements ExtraKeys {}
 
     private final Onlookers onlookers;
     private final ProjectionTable projection;
@@ -51,17 +54,26 @@ public class ClearRoom implements InputCommand<PointContext, ClearRoom.Request, 
     /** The secretary confirms only while nobody presides, or the chair is recused. */
     @Override
     public Permission permission(PointContext context) {
-        boolean chairRules = context.session().officers().current(Office.CHAIR)
+        boolean chairRules = context.session()
+                .officers()
+                .current(Office.CHAIR)
                 .filter(it -> !rounds.isRecused(it, context.point().item()))
                 .isPresent();
-        return context.parent().organiser().unless(chairRules && !context.roles().chairs(), () -> new NotAllowed("problem.chair-clears-room"));
+        return context.parent()
+                .organiser()
+                .unless(chairRules && !context.roles().chairs(), () -> new NotAllowed("problem.chair-clears-room"));
     }
 
     @Override
     public Permission precondition(PointContext context) {
-        return context.parent().statusIn(SessionStatus.OPEN)
- .unless(!projection.shown(context.session()).equals(Optional.of(context.point())), () -> new StateConflict("problem.point-not-projected"))
-                .unless(onlookers.uncleared(context.session(), context.point()).isEmpty(), () -> StateConflict.harmless("problem.room-is-clear"));
+        return context.parent()
+                .statusIn(SessionStatus.OPEN)
+                .unless(
+                        !projection.shown(context.session()).equals(Optional.of(context.point())),
+                        () -> new StateConflict("problem.point-not-projected"))
+                .unless(
+                        onlookers.uncleared(context.session(), context.point()).isEmpty(),
+                        () -> StateConflict.harmless("problem.room-is-clear"));
     }
 
     @Override
@@ -72,7 +84,8 @@ public class ClearRoom implements InputCommand<PointContext, ClearRoom.Request, 
         if (input.people() != null && !names.equals(input.people())) {
             throw new StateConflict("problem.room-changed");
         }
-        uncleared.forEach(it -> projection.clear(context.session().id(), context.point().number(), it.visit()));
+        uncleared.forEach(
+                it -> projection.clear(context.session().id(), context.point().number(), it.visit()));
         auditLog.guest(context.session(), context.point(), names, CouncilAuditEvents.ROOM_CLEARED);
         return None.NONE;
     }

@@ -9,10 +9,10 @@ import org.hito.council.session.AgendaPoint;
 import org.hito.council.session.ProjectionTable;
 import org.hito.council.session.Session;
 import org.hito.council.session.SessionSeat;
-import org.hito.identity.People;
-import org.springframework.stereotype.Component;
 import org.hito.council.session.attendance.GuestsAndApologies;
+import org.hito.identity.People;
 import org.hito.identity.PersonView;
+import org.springframework.stereotype.Component;
 
 /** Finds the people in the room who may not see an agenda point until the chair rules on them. */
 @Component

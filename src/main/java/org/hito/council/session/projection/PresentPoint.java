@@ -29,7 +29,10 @@ public class PresentPoint implements ButtonCommand<PointContext, None> {
 
     @Override
     public Permission precondition(PointContext context) {
-        return context.parent().statusIn(SessionStatus.OPEN).and(context.parent().noPointOpen()).and(context.waiting());
+        return context.parent()
+                .statusIn(SessionStatus.OPEN)
+                .and(context.parent().noPointOpen())
+                .and(context.waiting());
     }
 
     @Override

@@ -1,16 +1,15 @@
 package org.hito.council.session.projection;
 
-import java.util.Optional;
 import java.util.List;
+import java.util.Optional;
 import org.hito.command.Commands;
 import org.hito.council.round.RoundAccess;
 import org.hito.council.session.AgendaPoint;
-import org.hito.council.session.ProjectionTable;
 import org.hito.council.session.Session;
 import org.hito.council.session.SessionContext;
+import org.hito.council.session.projection.Onlookers.Onlooker;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
-import org.hito.council.session.projection.Onlookers.Onlooker;
 
 /** Tells the session's page what the projector shows.  */
 @Component
@@ -36,15 +35,12 @@ public class ProjectorPanels {
         }
     }
 
-    
-    
     private final Onlookers onlookers;
     private final RoundAccess rounds;
     private final Commands commands;
 
     ProjectorPanels(Onlookers onlookers, RoundAccess rounds, Commands commands) {
-        
-        
+
         this.onlookers = onlookers;
         this.rounds = rounds;
         this.commands = commands;
@@ -56,9 +52,11 @@ public class ProjectorPanels {
         if (!context.organiser().and(context.notEnded()).isGranted()) {
             return null;
         }
-        return shown
-                .map(it -> new Panel(it, onlookers.uncleared(session, it),
-                        commands.permits(ClearRoom.class, context.point(it.number())), !rounds.mayReadDocuments(it.item())))
+        return shown.map(it -> new Panel(
+                        it,
+                        onlookers.uncleared(session, it),
+                        commands.permits(ClearRoom.class, context.point(it.number())),
+                        !rounds.mayReadDocuments(it.item())))
                 .orElseGet(() -> new Panel(null, List.of(), false, false));
     }
 }

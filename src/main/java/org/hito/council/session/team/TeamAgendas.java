@@ -124,9 +124,9 @@ public class TeamAgendas {
         Round round = voted == null ? rounds.last(point.item()).orElse(null) : rounds.get(voted);
         Outcome outcome = voted == null || round == null ? null : round.end().outcome();
         String badge = round == null || outcome == null
- ? point.status().badge(point.heard(), null, null)
- : outcome.badge(round.item().aboutRequest());
-return new TeamAgendaItem(
+                ? point.status().badge(point.heard(), null, null)
+                : outcome.badge(round.item().aboutRequest());
+        return new TeamAgendaItem(
                 point.item(),
                 point.title(),
                 initiative,

@@ -1,25 +1,25 @@
 package org.hito.council.session.web;
 
-import java.util.Optional;
-import org.hito.council.session.AgendaPoint;
-import org.hito.council.session.ProjectionTable;
-import org.hito.council.session.projection.ProjectorPanels;
-import org.hito.platform.AsOfTime;
 import jakarta.servlet.http.HttpServletResponse;
 import java.time.Clock;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.hito.council.body.Bodies;
+import org.hito.council.session.AgendaPoint;
 import org.hito.council.session.AttendanceChoice;
 import org.hito.council.session.MinutesOfSession;
+import org.hito.council.session.ProjectionTable;
 import org.hito.council.session.Session;
 import org.hito.council.session.SessionAccess;
 import org.hito.council.session.SessionMode;
 import org.hito.council.session.SessionStatus;
 import org.hito.council.session.attendance.TakeAttendance;
 import org.hito.council.session.officer.SessionOfficers;
+import org.hito.council.session.projection.ProjectorPanels;
 import org.hito.council.session.recordedvote.RecordedHands;
 import org.hito.council.session.team.TeamAgenda;
 import org.hito.council.session.team.TeamAgendas;
+import org.hito.platform.AsOfTime;
 import org.hito.platform.Ids;
 import org.hito.platform.i18n.DateFormatter;
 import org.hito.platform.problem.NotFound;
@@ -50,7 +50,7 @@ class SessionPages {
     private final SessionAgendaSection agenda;
     private final RecordedHands recordedHands;
     private final ProjectionTable projection;
-private final ProjectorPanels panels;
+    private final ProjectorPanels panels;
     private final TeamAgendas teamAgendas;
 
     SessionPages(
@@ -64,7 +64,8 @@ private final ProjectorPanels panels;
             Clock clock,
             SessionAgendaSection agenda,
             RecordedHands recordedHands,
-            ProjectionTable projection, ProjectorPanels panels,
+            ProjectionTable projection,
+            ProjectorPanels panels,
             TeamAgendas teamAgendas) {
         this.access = access;
         this.views = views;
@@ -77,7 +78,7 @@ private final ProjectorPanels panels;
         this.agenda = agenda;
         this.recordedHands = recordedHands;
         this.projection = projection;
-this.panels = panels;
+        this.panels = panels;
         this.teamAgendas = teamAgendas;
     }
 
@@ -138,9 +139,13 @@ this.panels = panels;
         model.addAttribute("meeting", meeting);
         model.addAttribute("state", state);
         model.addAttribute("projector", panel);
-        model.addAttribute("latestResult", shown.filter(it -> it.round() != null && !it.open())
-                .flatMap(point -> meeting.agenda().stream().filter(it -> it.number() == point.number()).findFirst())
-                .orElse(null));
+        model.addAttribute(
+                "latestResult",
+                shown.filter(it -> it.round() != null && !it.open())
+                        .flatMap(point -> meeting.agenda().stream()
+                                .filter(it -> it.number() == point.number())
+                                .findFirst())
+                        .orElse(null));
         model.addAttribute("advisory", bodies.get(session.body()).advisory());
         return state;
     }

@@ -216,7 +216,7 @@ public record SessionView(
         /** The key of the agenda item's status badge. */
         public String badge() {
             return status.badge(heard, outcome, chosen);
-}
+        }
     }
 
     public record RecusalLine(String institution, RecusalKind kind) {}
@@ -286,9 +286,7 @@ public record SessionView(
     /** A fingerprint that changes whenever the page's available actions do. */
     public String state() {
         return status + "-" + present + "-" + officers.size()
-                + agenda.stream()
-                        .map(it -> "-" + it.state())
-                        .collect(Collectors.joining());
+                + agenda.stream().map(it -> "-" + it.state()).collect(Collectors.joining());
     }
 
     /** The point that comes next, or null. */

@@ -216,7 +216,8 @@ class RemindVotersTest {
                 null,
                 true,
                 false);
-        UUID id = fixture.last(fixture.as(council.chair(), () -> community.inTransaction(() -> putToVote.execute(question))))
+        UUID id = fixture.last(
+                        fixture.as(council.chair(), () -> community.inTransaction(() -> putToVote.execute(question))))
                 .id();
         round = "/rounds/" + id;
         fixture.run(member(1), () -> fixture.cast(id, Vote.REJECT));

@@ -136,9 +136,19 @@ class TeamViewsTest {
                 sessions.attendance(3, "0", "1", "2"));
         api.call(200, secretary, "POST /api" + session + "/items/" + own + "/open", Map.of());
         fixture.vote(council, 0, Vote.APPROVE);
-        assertThat(api.get(director, "/api" + session + "/my-items").at("/items/0").propertyNames())
+        assertThat(api.get(director, "/api" + session + "/my-items")
+                        .at("/items/0")
+                        .propertyNames())
                 .containsExactlyInAnyOrder(
-                        "item", "title", "initiative", "initiativeName", "from", "minutes", "status", "outcome", "round");
+                        "item",
+                        "title",
+                        "initiative",
+                        "initiativeName",
+                        "from",
+                        "minutes",
+                        "status",
+                        "outcome",
+                        "round");
         fixture.vote(council, 1, Vote.APPROVE);
         if (fixture.last(council).open()) {
             fixture.vote(council, 2, Vote.APPROVE);
@@ -192,7 +202,9 @@ class TeamViewsTest {
 
         leaveOut(session);
 
-        assertThat(api.page(director, session)).contains("Retirado de la sesión").doesNotContain("Razón reservada");
+        assertThat(api.page(director, session))
+                .contains("Retirado de la sesión")
+                .doesNotContain("Razón reservada");
     }
 
     @Test
@@ -214,7 +226,8 @@ class TeamViewsTest {
 
         JsonNode summary = api.get(director, "/api" + decision + "/summary");
         assertThat(summary.propertyNames())
-                .containsExactlyInAnyOrder("id", "title", "body", "decidedAt", "text", "outcome", "chosen", "superseded");
+                .containsExactlyInAnyOrder(
+                        "id", "title", "body", "decidedAt", "text", "outcome", "chosen", "superseded");
         assertThat(api.get(director, "/api/notices").findValuesAsString("path"))
                 .containsOnlyOnce(decision + "/summary");
         assertThat(api.page(director, decision + "/summary"))
@@ -323,7 +336,11 @@ class TeamViewsTest {
     private String convene(int daysLater, UUID... items) {
         ObjectNode form = sessions.filled(secretary, council.body());
         form.put("place", "Sala 3, https://meet.example.org/abc clave 4711");
-        form.put("date", LocalDate.parse(form.path("date").asString()).plusDays(daysLater).toString());
+        form.put(
+                "date",
+                LocalDate.parse(form.path("date").asString())
+                        .plusDays(daysLater)
+                        .toString());
         form.putArray("items");
         Stream.of(items).forEach(it -> form.withArray("items").add(it.toString()));
         return sessions.convened(secretary, form).substring("/api".length());
@@ -360,7 +377,9 @@ class TeamViewsTest {
     }
 
     private String version(String decision) {
-        return api.page(council.chair(), decision).split("name=\"_version\" value=\"")[1].split("\"")[0];
+        return api.page(council.chair(), decision)
+                .split("name=\"_version\" value=\"")[1]
+                .split("\"")[0];
     }
 
     private int postTeams(String decision, String version, UUID... initiatives) throws Exception {
