@@ -104,9 +104,7 @@ public class Briefs {
                     .map(it -> fundsOfYear(initiative, it))
                     .orElseGet(() -> funds(status.get()))) {
                 amounts.add(line(funds));
-                if (facts.isPresent()) {
-                    charts.add(chart(funds));
-                }
+                charts.add(chart(funds));
             }
         }
         Previous previous = facts.isPresent() ? facts.get().previous() : comparison.previous(item);

@@ -1,7 +1,9 @@
 package org.hito.briefing.slides;
 
 import java.util.List;
+import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.commons.lang3.StringUtils;
 import org.hito.briefing.brief.Brief;
@@ -19,7 +21,7 @@ import org.springframework.stereotype.Component;
 @Component
 class BriefSlides {
 
-    private static final int LONGEST_VALUE = 100;
+    private static final int LONGEST_VALUE = 160;
     private static final int MOST_LINES = 3;
     private static final Pattern AMOUNT = Pattern.compile("[\\d.,]+\\h\\p{Upper}{3}");
 
@@ -32,21 +34,14 @@ class BriefSlides {
     }
 
     void add(SlideBuilder slides, Brief brief) {
-        brief.money().forEach(it -> excerpt(slides, it));
-        brief.charts().stream()
-                .filter(chart -> chart.bars().stream().anyMatch(it -> it.value() > 0))
-                .forEach(it -> slides.excerpt(
-                        it.title(),
-                        SlidePictures.bars(it.bars(), it.whole()).stream()
-                                .map(List::of)
-                                .toList()));
-        maps.forSlide(brief.map())
-                .ifPresent(it -> slides.excerpt(texts.get("slides.map"), List.of(List.of(Part.of(it)))));
-        brief.findings().forEach(it -> excerpt(slides, it));
         RevisionChanges revision = brief.revision();
         if (revision != null) {
             revision.steps().forEach(it -> changes(slides, it.title(), it.changes()));
         }
+        money(slides, brief);
+        maps.forSlide(brief.map())
+                .ifPresent(it -> slides.excerpt(texts.get("slides.map"), List.of(List.of(Part.of(it)))));
+        brief.findings().forEach(it -> excerpt(slides, it));
         List<ValueDifference> changes = brief.changes();
         if (changes != null) {
             changes(
@@ -67,6 +62,34 @@ class BriefSlides {
         }
     }
 
+    /** A line with the title of a chart becomes its caption. */
+    private static void money(SlideBuilder slides, Brief brief) {
+        List<Brief.Chart> charts = brief.charts().stream()
+                .filter(chart -> chart.bars().stream().anyMatch(it -> it.value() > 0))
+                .toList();
+        Set<String> titles = charts.stream().map(Brief.Chart::title).collect(Collectors.toSet());
+        for (Section section : brief.money()) {
+            excerpt(
+                    slides,
+                    new Section(
+                            section.title(),
+                            section.lines().stream()
+                                    .filter(it -> !titles.contains(it.label()))
+                                    .toList()));
+        }
+        for (Brief.Chart chart : charts) {
+            Stream<Part> caption = brief.money().stream()
+                    .flatMap(it -> it.lines().stream())
+                    .filter(it -> it.label().equals(chart.title()))
+                    .map(it -> Style.NOTE.of(it.text()));
+            slides.excerpt(
+                    chart.title(),
+                    Stream.concat(SlidePictures.bars(chart.bars(), chart.whole()).stream(), caption)
+                            .map(List::of)
+                            .toList());
+        }
+    }
+
     private void changes(SlideBuilder slides, String title, List<ValueDifference> changes) {
         excerpt(slides, new Section(title, changes.stream().map(this::line).toList()));
     }
@@ -76,19 +99,16 @@ class BriefSlides {
         int same = StringUtils.indexOfDifference(change.before(), change.after());
         boolean whole = Math.max(change.before().length(), change.after().length()) <= LONGEST_VALUE;
         int from = whole ? 0 : change.before().lastIndexOf(' ', same - LONGEST_VALUE / 4) + 1;
-        return Line.of(
+        return new Line(
                 change.field(),
-                texts.get(
-                        "brief.figures.change",
-                        value(change.before(), from, "brief.added"),
-                        value(change.after(), from, "brief.removed")));
+                change.after().isEmpty() ? texts.get("brief.removed") : value(change.after(), from),
+                texts.get("brief.before") + ": "
+                        + (change.before().isEmpty() ? texts.get("brief.added") : value(change.before(), from)));
     }
 
-    private String value(String value, int from, String keyIfEmpty) {
-        return value.isEmpty()
-                ? texts.get(keyIfEmpty)
-                : (from > 0 ? "[…] " : "")
-                        + BriefTexts.shorten(value.substring(from).replace("\n", ", "), LONGEST_VALUE);
+    private static String value(String value, int from) {
+        return (from > 0 ? "[…] " : "")
+                + BriefTexts.shorten(value.substring(from).replace("\n", " · "), LONGEST_VALUE);
     }
 
     private static void excerpt(SlideBuilder slides, Section section) {
@@ -97,9 +117,13 @@ class BriefSlides {
                 section.lines().stream().map(it -> parts(it, MOST_LINES)).toList());
     }
 
+    private static Style alone(String text) {
+        return AMOUNT.matcher(text).matches() ? Style.FIGURE : Style.DETAIL;
+    }
+
     private static List<Part> parts(Line line, int mostLines) {
         boolean leadsNote = line.label().isEmpty() && !line.note().isEmpty();
-        Style text = leadsNote ? Style.LABEL : AMOUNT.matcher(line.text()).matches() ? Style.FIGURE : Style.DETAIL;
+        Style text = leadsNote ? Style.LABEL : line.note().isEmpty() ? alone(line.text()) : Style.ANNOTATED;
         return Stream.of(
                         Style.LABEL.of(line.label(), 1),
                         text.of(line.text(), mostLines),

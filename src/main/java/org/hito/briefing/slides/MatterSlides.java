@@ -86,8 +86,7 @@ public class MatterSlides {
         SlideBuilder slides = cover(item, point)
                 .flow(heard ? titles.say(item.title()) : texts.get("council.round.asked"), asked)
                 .end()
-                .section(texts.get("slides.summary"), paragraphs(question.summary(), Style.TEXT))
-                .end();
+                .section(texts.get("slides.summary"), paragraphs(question.summary(), Style.TEXT));
         brief.ifPresent(it -> briefSlides.add(slides, it));
         return new Presentation(asked, slides.build());
     }

@@ -40,6 +40,8 @@ public record Slide(boolean cover, List<Part> parts) {
         ROW(30, 38, 18, false, 340),
         LABEL(28, 36, 0, true, 0),
         DETAIL(28, 36, 16, false, 0),
+        /** A detail with a note directly below it. */
+        ANNOTATED(28, 36, 0, false, 0),
         NOTE(24, 32, 16, false, 0),
         SPACE(24, 24, 0, false, 0);
 
