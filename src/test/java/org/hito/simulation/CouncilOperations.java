@@ -34,8 +34,8 @@ final class CouncilOperations {
                     .essential()
                     .remedy(),
             onOpenRound("/close", Who.CHAIR).grounds().offeredAs("close"),
-            onOpenRound("/remind", Who.CHAIR),
-            onOpenRound("/remind", Who.ANY_SECRETARY),
+            onOpenRound("/remind", Who.CHAIR).weight(3),
+            onOpenRound("/remind", Who.OFFICER),
             onOpenRound("/deadline", Who.CHAIR)
                     .with(it -> Map.of("date", it.chamber.day(it.chamber.between(1, 12)), "grounds", it.grounds())),
             onOpenRound("/questions", Who.MEMBER)
