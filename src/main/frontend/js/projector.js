@@ -45,6 +45,7 @@ function replace(next) {
 }
 
 function report(trouble) {
+  document.body.classList.toggle("is-offline", trouble === "offline");
   document.querySelectorAll("p.trouble[id]").forEach((notice) => (notice.hidden = notice.id !== trouble));
 }
 

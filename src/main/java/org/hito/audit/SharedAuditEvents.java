@@ -67,6 +67,9 @@ public final class SharedAuditEvents {
 
     public static final String RESULTS_MEASUREMENT_CORRECTED = "results.measurement-corrected";
     public static final String SUBSCRIBERS_EXPORTED = "actor.subscribers-exported";
+    public static final String ACTOR_IDENTIFIED = "actor.identified";
+    public static final String ACTOR_CHANGED = "actor.changed";
+    public static final String STARTING_POINT_FROZEN = "results.starting-point-frozen";
 
     private SharedAuditEvents() {}
 }

@@ -84,8 +84,10 @@ class HistoryRedactor {
             "data", "before", "after", "inputs", "flags", "flagReasons", "answers", "unmet", "grounds", "evidence");
 
     /** These name no project, but may give away its payers, partners or indicators. A council reads those in what is submitted to it. */
-    private static final Set<String> MAY_BE_OF_A_PROJECT =
-            Set.of("actor.identified", "actor.changed", "results.starting-point-frozen");
+    private static final Set<String> MAY_BE_OF_A_PROJECT = Set.of(
+            SharedAuditEvents.ACTOR_IDENTIFIED,
+            SharedAuditEvents.ACTOR_CHANGED,
+            SharedAuditEvents.STARTING_POINT_FROZEN);
 
     private static final Set<String> OPINION = Set.of("text", "opinion", "grounds");
     private static final Set<String> BALLOT = Set.of(

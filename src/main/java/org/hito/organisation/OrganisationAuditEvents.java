@@ -4,7 +4,7 @@ package org.hito.organisation;
 public final class OrganisationAuditEvents {
 
     public static final String ACTIVITIES_SET = "actor.activities-set";
-    public static final String CHANGED = "actor.changed";
+
     public static final String COMMITMENT_DROPPED = "actor.commitment-dropped";
     public static final String COMMITMENT_RECORDED = "actor.commitment-recorded";
     public static final String CONSENT_TAKEN_BACK = "actor.consent-taken-back";
@@ -26,7 +26,7 @@ public final class OrganisationAuditEvents {
     public static final String FIRM_LEFT_CLOSED = "actor.firm-left-closed";
     public static final String FIRM_NOT_ELIGIBLE = "actor.firm-not-eligible";
     public static final String FIRM_TO_DECIDE = "actor.firm-to-decide";
-    public static final String IDENTIFIED = "actor.identified";
+
     public static final String IDENTITY_DECLARED = "actor.identity-declared";
     public static final String LEFT_OUT = "actor.left-out";
     public static final String MERGED = "actor.merged";

@@ -28,7 +28,7 @@ public final class ResultAuditEvents {
     public static final String MEASURED = "results.measured";
     public static final String MEASUREMENT_AMENDED = "results.measurement-amended";
     public static final String MEASUREMENT_ANNULLED = "results.measurement-annulled";
-    public static final String STARTING_POINT_FROZEN = "results.starting-point-frozen";
+
     public static final String TARGETS_ADDED = "results.targets-added";
 
     private ResultAuditEvents() {}

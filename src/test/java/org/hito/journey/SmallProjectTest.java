@@ -248,7 +248,17 @@ class SmallProjectTest extends ProjectJourney {
         client.put(
                         "director",
                         draft,
-                        Map.of("data", Map.of("name", "Taller que creció", "amount", 31_000_000, "result", "Ofertas")))
+                        Map.of(
+                                "data",
+                                Map.of(
+                                        "name",
+                                        "Taller que creció",
+                                        "amount",
+                                        31_000_000,
+                                        "result",
+                                        "Ofertas",
+                                        "shared",
+                                        false)))
                 .must(204);
 
         assertThat(page("director", home + "/small-projects/new?amount=12000000"))
@@ -256,6 +266,9 @@ class SmallProjectTest extends ProjectJourney {
         assertThat(page("director", home + "/projects/new?amount=31000000"))
                 .contains("Taller que creció", "31.000.000")
                 .doesNotContain("Usted indicó");
+        assertThat(page("director", home + "/projects/new?amount=31000000"))
+                .containsPattern("name=\"shared\"")
+                .doesNotContainPattern("<input(?=[^>]*name=\"shared\")[^>]*checked");
     }
 
     private String approved(long amount) {

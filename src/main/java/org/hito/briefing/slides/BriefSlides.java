@@ -22,7 +22,7 @@ import org.springframework.stereotype.Component;
 class BriefSlides {
 
     private static final int LONGEST_VALUE = 160;
-    private static final int MOST_LINES = 3;
+    private static final int MOST_LINES = 6;
     private static final Pattern AMOUNT = Pattern.compile("[\\d.,]+\\h\\p{Upper}{3}");
 
     private final BriefTexts texts;
@@ -84,7 +84,7 @@ class BriefSlides {
                     .map(it -> Style.NOTE.of(it.text()));
             slides.excerpt(
                     chart.title(),
-                    Stream.concat(SlidePictures.bars(chart.bars(), chart.whole()).stream(), caption)
+                    Stream.concat(SlidePictures.bars(chart.bars(), chart.whole(), Set.of()).stream(), caption)
                             .map(List::of)
                             .toList());
         }

@@ -10,14 +10,14 @@ import org.hito.platform.print.Lettering;
  * @param header on every slide that is no cover
  * @param status in the footer of every slide
  * @param cycle how many of the first slides take turns until somebody presses a key
+ * @param guarded whether the projector hides it while it has no connection, because it would miss the order to do so
  */
-public record Deck(String scene, String header, String status, List<Slide> slides, int cycle) {
+public record Deck(String scene, String header, String status, List<Slide> slides, int cycle, boolean guarded) {
 
     private static final int HEADER_WIDTH = 980;
+    private static final int HEADER_SIZE = 24;
 
     public Deck {
-        header = new Lettering(Slide.Style.NOTE.size, true)
-                .wrap(header, HEADER_WIDTH, 1)
-                .getFirst();
+        header = new Lettering(HEADER_SIZE, true).wrap(header, HEADER_WIDTH, 1).getFirst();
     }
 }

@@ -3,6 +3,8 @@ package org.hito.briefing.slides;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.hito.briefing.brief.Brief;
 import org.hito.briefing.brief.BriefTexts;
 import org.hito.briefing.brief.Briefs;
@@ -25,11 +27,21 @@ import org.springframework.stereotype.Component;
 @Component
 public class MatterSlides {
 
-    /** @param asked the question, with the options of a choice */
-    record Presentation(List<Part> asked, List<Slide> slides) {}
+    /**
+     * @param asked the question, with the options of a choice
+     * @param opening the slides of the title and the question
+     */
+    record Presentation(List<Part> asked, List<Slide> opening, List<Slide> details) {
+
+        List<Slide> slides() {
+            return Stream.concat(opening.stream(), details.stream()).toList();
+        }
+    }
 
     /** In characters. A longer question is set as ordinary text. */
     private static final int LONGEST_LEAD = 360;
+
+    private static final Pattern BULLET = Pattern.compile("[•*–-] ");
 
     private final RoundList rounds;
     private final PlainMember member;
@@ -65,7 +77,8 @@ public class MatterSlides {
                 titles.say(item.title()),
                 "",
                 present(item, null).slides(),
-                0);
+                0,
+                false);
     }
 
     /** @param point null outside a session */
@@ -83,12 +96,14 @@ public class MatterSlides {
         boolean concise = String.join("", question.asked()).length() <= LONGEST_LEAD;
         List<Part> asked = new ArrayList<>(paragraphs(question.asked(), concise ? Style.LEAD : Style.TEXT));
         asked.addAll(options(item, round.filter(Round::open)));
-        SlideBuilder slides = cover(item, point)
-                .flow(heard ? titles.say(item.title()) : texts.get("council.round.asked"), asked)
-                .end()
+        String heading = texts.get(heard ? "slides.summary" : "council.round.asked");
+        SlideBuilder opening = concise && item.choice() == null
+                ? cover(item, point).flow(heading, asked)
+                : cover(item, point).end().section(heading, asked);
+        SlideBuilder details = new SlideBuilder(texts)
                 .section(texts.get("slides.summary"), paragraphs(question.summary(), Style.TEXT));
-        brief.ifPresent(it -> briefSlides.add(slides, it));
-        return new Presentation(asked, slides.build());
+        brief.ifPresent(it -> briefSlides.add(details, it));
+        return new Presentation(asked, opening.build(), details.build());
     }
 
     private SlideBuilder cover(Item item, @Nullable AgendaPoint point) {
@@ -132,9 +147,7 @@ public class MatterSlides {
 
     private static List<Part> paragraphs(List<String> lines, Style style) {
         return lines.stream()
-                .map(it -> it.startsWith(FrozenText.BULLET)
-                        ? Style.ITEM.of(it.substring(FrozenText.BULLET.length()))
-                        : style.of(it))
+                .map(it -> BULLET.matcher(it).lookingAt() ? Style.ITEM.of(it.substring(2)) : style.of(it))
                 .toList();
     }
 }

@@ -82,27 +82,30 @@ public class Projector {
                     header,
                     number,
                     new SlideBuilder(texts).cover().flow(title, parts).build(),
-                    0);
+                    0,
+                    false);
         }
+        boolean guarded = onlookers.mayComeIn(session, point);
         Optional<Round> round = Optional.ofNullable(point.round()).map(rounds::get);
         if (round.isPresent() && !round.get().open()) {
-            List<Slide> result = votes.result(round.get(), badge(point, round));
-            return new Deck("result-" + point.number(), header, texts.get("slides.result"), result, result.size());
+            List<Slide> result = votes.result(round.get(), title, badge(point, round));
+            return new Deck(
+                    "result-" + point.number(), header, texts.get("slides.result"), result, result.size(), guarded);
         }
         MatterSlides.Presentation presentation = matters.present(rounds.item(point.item()), point);
         if (round.isEmpty()) {
-            return new Deck("slides-" + point.number(), header, number, presentation.slides(), 0);
+            return new Deck("slides-" + point.number(), header, number, presentation.slides(), 0, guarded);
         }
         List<Slide> vote = votes.open(round.get(), presentation.asked());
-        List<Slide> all = Stream.concat(
-                        vote.stream(), presentation.slides().stream().skip(1))
-                .toList();
+        List<Slide> all =
+                Stream.concat(vote.stream(), presentation.details().stream()).toList();
         return new Deck(
                 "vote-" + point.number(),
                 header,
                 texts.get("slides.voting", votes.progress(round.get())),
                 all,
-                vote.size());
+                vote.size(),
+                guarded);
     }
 
     /** It shows no outcome if the session has guests, because any of them may be in the room between two points. */
@@ -126,7 +129,8 @@ public class Projector {
                 body.name(),
                 texts.get("council.session.of", dates.day(session.planned())),
                 slides,
-                slides.size());
+                slides.size(),
+                false);
     }
 
     private String standing(Session session, Body body) {

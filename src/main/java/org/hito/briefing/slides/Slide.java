@@ -29,6 +29,8 @@ public record Slide(boolean cover, List<Part> parts) {
 
     /** Sizes are in pixels. The gap follows the last line. */
     public enum Style {
+        /** A result, or the progress of a vote. */
+        HERO(84, 100, 16, true, 0),
         TITLE(52, 60, 20, true, 0),
         HEADING(38, 46, 14, true, 0),
         FIGURE(52, 60, 14, true, 0),
@@ -42,7 +44,7 @@ public record Slide(boolean cover, List<Part> parts) {
         DETAIL(28, 36, 16, false, 0),
         /** A detail with a note directly below it. */
         ANNOTATED(28, 36, 0, false, 0),
-        NOTE(24, 32, 16, false, 0),
+        NOTE(26, 34, 16, false, 0),
         SPACE(24, 24, 0, false, 0);
 
         public final int size;
@@ -94,7 +96,9 @@ public record Slide(boolean cover, List<Part> parts) {
         }
 
         Part slice(int from, int to) {
-            return new Part(style, lines.subList(from, to), from == 0 ? aside : "", picture);
+            return from == 0
+                    ? new Part(style, lines.subList(from, to), aside, null)
+                    : new Part(style == Style.ITEM ? Style.TEXT : style, lines.subList(from, to), "", null);
         }
 
         int height() {

@@ -34,7 +34,8 @@ final class SlideBuilder {
             while (rest.height() > free()) {
                 int lines = rest.lines().size();
                 int fitting = Math.min((free() - rest.style().gap) / rest.style().line, lines - FEWEST_LINES);
-                if (fitting >= FEWEST_LINES) {
+                // An item of a list moves whole, because its second half would read as another item.
+                if (fitting >= FEWEST_LINES && (rest.style() != Style.ITEM || rest.height() > Slide.HEIGHT / 2)) {
                     parts.add(rest.slice(0, fitting));
                     rest = rest.slice(fitting, lines);
                 }

@@ -2,6 +2,7 @@ package org.hito.briefing.slides;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.IntStream;
 import org.hito.briefing.brief.Brief.Bar;
 import org.hito.briefing.slides.Slide.Part;
@@ -30,8 +31,9 @@ final class SlidePictures {
      * One picture for each bar, all to the same scale, so that a slide can end between two of them.
      *
      * @param whole the value of a full bar, unless another is larger
+     * @param adverse the labels of the bars that get the warning colour
      */
-    static List<Part> bars(List<Bar> bars, double whole) {
+    static List<Part> bars(List<Bar> bars, double whole, Set<String> adverse) {
         double left = GAP
                 + Math.min(
                         LONGEST_NAME,
@@ -46,16 +48,16 @@ final class SlidePictures {
         double largest =
                 Math.max(whole, bars.stream().mapToDouble(Bar::value).max().orElse(0));
         return bars.stream()
-                .map(it -> bar(it, left, length, largest, whole > 0))
+                .map(it ->
+                        bar(it, left, length, largest, whole > 0, adverse.contains(it.label()) ? Ink.WARM : Ink.BRAND))
                 .toList();
     }
 
-    private static Part bar(Bar bar, double left, double length, double largest, boolean track) {
+    private static Part bar(Bar bar, double left, double length, double largest, boolean track, Ink ink) {
         List<Shape> shapes = new ArrayList<>(
                 List.of(Shape.filled(Outline.box(left, 6, track ? length : 2, BAR, 4), track ? Ink.PANEL : Ink.FAINT)));
         if (bar.value() > 0) {
-            shapes.add(Shape.filled(
-                    Outline.box(left, 6, Math.max(4, length * bar.value() / largest), BAR, 4), Ink.BRAND));
+            shapes.add(Shape.filled(Outline.box(left, 6, Math.max(4, length * bar.value() / largest), BAR, 4), ink));
         }
         List<Label> labels = List.of(
                 new Label(0, BASELINE, NAME.wrap(bar.label(), LONGEST_NAME, 1).getFirst(), NAME, Ink.TEXT),

@@ -6,6 +6,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -48,7 +49,7 @@ class VoteSlides {
         int cast = round.tally().cast();
         boolean counted = cast > 0 && !round.secrecy().countIsSealed();
         List<Part> parts = new ArrayList<>(List.of(
-                Style.TITLE.of(progress(round)),
+                Style.HERO.of(progress(round)),
                 SlidePictures.seats(cast, cast + round.silentSeats().size(), progress(round))));
         if (round.secret()) {
             parts.add(Style.NOTE.of(texts.get("council.secret.open")));
@@ -70,11 +71,13 @@ class VoteSlides {
         return slides.build();
     }
 
-    List<Slide> result(Round round, String badge) {
+    List<Slide> result(Round round, String title, String badge) {
         Outcome outcome = round.end().outcome();
         boolean plain = outcome != null && round.choice() == null;
-        List<Part> parts = new ArrayList<>(List.of(Style.TITLE.of(texts.get("status."
+        List<Part> parts = new ArrayList<>(List.of(Style.HERO.of(texts.get("status."
                 + (plain ? Objects.requireNonNull(outcome).badge(round.item().aboutRequest()) : badge)))));
+        parts.add(Style.LEAD.of(title, 2));
+        parts.add(Style.SPACE.of(""));
         List<RuleMessage> sentences =
                 round.explanation().forReader(round.secrecy().countIsSealed());
         // The bars replace the last sentence of a decision, which lists the same counts.
@@ -84,9 +87,10 @@ class VoteSlides {
         if (outcome != null) {
             parts.addAll(count(round));
         }
-        String heading = texts.get("slides.conditions");
-        SlideBuilder slides = new SlideBuilder(texts).flow(texts.get("slides.count"), parts);
-        return slides.section(heading, conditions(round.conditions())).build();
+        return new SlideBuilder(texts)
+                .flow(texts.get("slides.count"), parts)
+                .section(texts.get("slides.conditions"), conditions(round.conditions()))
+                .build();
     }
 
     private List<Part> count(Round round) {
@@ -105,7 +109,8 @@ class VoteSlides {
                 .filter(it -> round.tally().count(it) > 0)
                 .forEach(it ->
                         bars.add(bar(texts.get("Vote." + it), round.tally().count(it))));
-        return SlidePictures.bars(bars, round.tally().cast());
+        return SlidePictures.bars(
+                bars, round.tally().cast(), Set.of(texts.get("Vote." + Vote.RETURN), texts.get("Vote." + Vote.REJECT)));
     }
 
     private static Bar bar(String label, int votes) {

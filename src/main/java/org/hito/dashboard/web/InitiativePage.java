@@ -1,8 +1,6 @@
 package org.hito.dashboard.web;
 
 import java.util.List;
-import org.hito.council.agenda.SessionSchedule;
-import org.hito.council.decision.SharedDecisions;
 import org.hito.creation.progress.PhaseView;
 import org.hito.creation.progress.PhaseViews;
 import org.hito.dashboard.InitiativeOverview;
@@ -35,8 +33,6 @@ class InitiativePage {
     private final InitiativeStatusSection status;
     private final PhaseViews phaseViews;
     private final InitiativeWorkSection work;
-    private final SessionSchedule schedule;
-    private final SharedDecisions sharedDecisions;
 
     InitiativePage(
             InitiativeAccess access,
@@ -48,9 +44,7 @@ class InitiativePage {
             ObjectProvider<ClosureSummaries> closureSummaries,
             InitiativeStatusSection status,
             PhaseViews phaseViews,
-            InitiativeWorkSection work,
-            SessionSchedule schedule,
-            SharedDecisions sharedDecisions) {
+            InitiativeWorkSection work) {
         this.access = access;
         this.frames = frames;
         this.initiativeOverview = initiativeOverview;
@@ -61,8 +55,6 @@ class InitiativePage {
         this.status = status;
         this.phaseViews = phaseViews;
         this.work = work;
-        this.schedule = schedule;
-        this.sharedDecisions = sharedDecisions;
     }
 
     @GetMapping("/initiatives/{id}")
@@ -102,16 +94,5 @@ class InitiativePage {
                 .orderedStream()
                 .flatMap(it -> it.linesFor(initiative).stream())
                 .toList();
-    }
-
-    @GetMapping("/initiatives/{id}/council")
-    String council(@PathVariable String id, Model model) {
-        Initiative initiative = access.visible(Ids.ofInitiative(id));
-        model.addAttribute("initiative", frames.of(initiative));
-        model.addAttribute("rounds", initiativeOverview.rounds(initiative.id()));
-        model.addAttribute("conditions", initiativeOverview.conditions(initiative.id()));
-        model.addAttribute("sessions", schedule.withMattersOf(initiative.id()));
-        model.addAttribute("sharedDecisions", sharedDecisions.of(initiative.id()));
-        return "dashboard/council";
     }
 }

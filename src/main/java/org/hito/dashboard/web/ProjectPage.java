@@ -2,7 +2,6 @@ package org.hito.dashboard.web;
 
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.stream.Collectors;
 import org.hito.command.Commands;
 import org.hito.council.decision.ProjectPriorities;
@@ -10,12 +9,8 @@ import org.hito.document.DocumentView;
 import org.hito.document.Documents;
 import org.hito.finance.ledger.Spending;
 import org.hito.finance.ledger.Spendings;
-import org.hito.history.InitiativeHistory;
-import org.hito.history.ProjectHistory;
-import org.hito.history.web.HistoryLineGrouper;
 import org.hito.initiative.TeamAccess;
 import org.hito.platform.Ids;
-import org.hito.platform.sql.PageLimit;
 import org.hito.platform.sql.PageOf;
 import org.hito.project.decision.GateRegister;
 import org.hito.project.document.GateProgress;
@@ -35,7 +30,7 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 
 /**
- * The pages of a project: its overview (next stage review, next steps, money and decisions) and its history.
+ * A project's overview: its next stage review, next steps, money and decisions.
  */
 @Controller
 @RequestMapping("/projects/{id}")
@@ -49,8 +44,6 @@ class ProjectPage {
     private final Documents documents;
     private final Commands commands;
     private final NextStepRows nextSteps;
-    private final ProjectHistory history;
-    private final HistoryLineGrouper historyLineGrouper;
     private final TeamAccess team;
     private final GateRegister gates;
     private final ProjectPriorities priorities;
@@ -63,8 +56,6 @@ class ProjectPage {
             Documents documents,
             Commands commands,
             NextStepRows nextSteps,
-            ProjectHistory history,
-            HistoryLineGrouper historyLineGrouper,
             TeamAccess team,
             GateRegister gates,
             ProjectPriorities priorities,
@@ -75,8 +66,6 @@ class ProjectPage {
         this.documents = documents;
         this.commands = commands;
         this.nextSteps = nextSteps;
-        this.history = history;
-        this.historyLineGrouper = historyLineGrouper;
         this.team = team;
         this.gates = gates;
         this.priorities = priorities;
@@ -85,8 +74,10 @@ class ProjectPage {
 
     @GetMapping
     String project(@PathVariable String id, @RequestParam(required = false) @Nullable String after, Model model) {
-        Project project = visible(id);
-        ProjectView view = addProjectToModel(project, model);
+        Project project = access.visible(Ids.of(id, "problem.project-not-found"));
+        ProjectView view = read.view(project);
+        model.addAttribute("project", view);
+        model.addAttribute("seesWork", access.seesWork(project));
         model.addAttribute("way", GateProgress.of(view));
         model.addAttribute("gates", gates.of(project));
         model.addAttribute("priorities", priorities.of(project.id()));
@@ -111,23 +102,6 @@ class ProjectPage {
         return "dashboard/project";
     }
 
-    @GetMapping("/history")
-    String history(
-            @PathVariable String id,
-            @RequestParam(defaultValue = "false") boolean routine,
-            @RequestParam(required = false) @Nullable String after,
-            Model model) {
-        Project project = visible(id);
-        addProjectToModel(project, model);
-        var page = history.page(
-                project.id(), routine ? Set.of() : InitiativeHistory.ROUTINE, true, after, PageLimit.DEFAULT);
-        model.addAttribute("routine", routine);
-        String path = "/initiatives/" + project.initiative() + "/history/";
-        model.addAttribute("lines", historyLineGrouper.lines(page.items(), it -> path + it.seq()));
-        model.addAttribute("next", page.next());
-        return "dashboard/project-history";
-    }
-
     /** Returns the names of the expenses' evidence files, by id. */
     private Map<String, String> receipts(Project project, List<Spending> spent) {
         return documents
@@ -136,16 +110,5 @@ class ProjectPage {
                         spent.stream().flatMap(it -> it.evidence().stream()).toList())
                 .stream()
                 .collect(Collectors.toMap(it -> it.id().toString(), DocumentView::name));
-    }
-
-    private Project visible(String id) {
-        return access.visible(Ids.of(id, "problem.project-not-found"));
-    }
-
-    private ProjectView addProjectToModel(Project project, Model model) {
-        ProjectView view = read.view(project);
-        model.addAttribute("project", view);
-        model.addAttribute("seesWork", access.seesWork(project));
-        return view;
     }
 }

@@ -82,8 +82,8 @@ class OrganisationRecords implements RecordDeclaration {
                         .readableBy(READERS)
                         .notSearchable("NameSearch adds participants to the results from ParticipantSearch")
                         .events(
-                                OrganisationAuditEvents.CHANGED,
-                                OrganisationAuditEvents.IDENTIFIED,
+                                SharedAuditEvents.ACTOR_CHANGED,
+                                SharedAuditEvents.ACTOR_IDENTIFIED,
                                 SharedAuditEvents.ORGANISATION_RENAMED)
                         .ownedBy("initiative")
                         .referencesOrganisation("organisation")
@@ -135,7 +135,7 @@ class OrganisationRecords implements RecordDeclaration {
                 new Comparison(
                                 ORGANISATION,
                                 Set.of(
-                                        OrganisationAuditEvents.IDENTIFIED,
+                                        SharedAuditEvents.ACTOR_IDENTIFIED,
                                         OrganisationAuditEvents.COMMITMENT_RECORDED,
                                         SharedAuditEvents.ORGANISATION_RENAMED,
                                         OrganisationAuditEvents.MERGED,

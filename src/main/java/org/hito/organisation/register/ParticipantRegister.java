@@ -16,6 +16,7 @@ import java.util.stream.Collectors;
 import org.hito.audit.AuditEntry;
 import org.hito.audit.AuditLog;
 import org.hito.audit.AuditStream;
+import org.hito.audit.SharedAuditEvents;
 import org.hito.initiative.InitiativeAccess.Sight;
 import org.hito.organisation.OrganisationAuditEvents;
 import org.hito.platform.RequestCache;
@@ -413,13 +414,13 @@ public class ParticipantRegister {
             return false;
         }
         participantTable.update(after);
-        auditLog.record(entry(initiative, OrganisationAuditEvents.CHANGED, after.name())
+        auditLog.record(entry(initiative, SharedAuditEvents.ACTOR_CHANGED, after.name())
                 .changed("facts", ParticipantTable.auditValues(before), ParticipantTable.auditValues(after)));
         return true;
     }
 
     private void identified(UUID initiative, UUID organisation, ClusterParticipant added) {
-        auditLog.record(entry(initiative, OrganisationAuditEvents.IDENTIFIED, added.name())
+        auditLog.record(entry(initiative, SharedAuditEvents.ACTOR_IDENTIFIED, added.name())
                 .with("organisation", organisation.toString())
                 .with("facts", ParticipantTable.auditValues(added)));
     }

@@ -1,6 +1,7 @@
 package org.hito.project.proposal;
 
 import java.math.BigDecimal;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.hito.command.CommandRoute;
 import org.hito.command.LocksInitiative;
@@ -64,16 +65,20 @@ public class ProposeProjectStart extends ProposalCommand {
     @Override
     public PreparedForm preselect(PreparedForm form, Initiative initiative, Target target) {
         PreparedForm costed = super.preselect(form, initiative, target);
-        return drafts.readable(
-                        drafts.form(ProjectModels.SMALL_PROPOSAL, form.topic().about()))
-                .map(StartDrafts.DraftJson::data)
-                .filter(it -> !limit.allows(it.path("amount").asDecimal(BigDecimal.ZERO)))
+        return outgrownDraft(initiative)
                 .map(it -> costed.withAnswers(costed.data().deepCopy().setAll(carried(it))))
                 .orElse(costed);
     }
 
+    private Optional<ObjectNode> outgrownDraft(Initiative initiative) {
+        return drafts.readable(drafts.form(ProjectModels.SMALL_PROPOSAL, initiative.id()))
+                .map(StartDrafts.DraftJson::data)
+                .filter(it -> !limit.allows(it.path("amount").asDecimal(BigDecimal.ZERO)));
+    }
+
     private static ObjectNode carried(ObjectNode small) {
-        ObjectNode answers = small.deepCopy().retain("name", "kind", "summary", "bottleneck");
+        ObjectNode answers = small.deepCopy().retain("name", "kind", "summary", "bottleneck", "group");
+        answers.put("shared", small.path("shared").asBoolean(false));
         answers.putArray("results").add(small.deepCopy().retain("result", "baseline", "target"));
         return answers;
     }
@@ -82,6 +87,11 @@ public class ProposeProjectStart extends ProposalCommand {
     protected Project propose(Initiative initiative, @Nullable Project repeated, FormInput input) {
         ProposeProjectForm form =
                 input.validate(ProposeProjectForm.class, it -> support.forms().checkGroup(initiative.id(), it));
-        return proposeProject.execute(form.proposal(initiative.id()), form.criteriaAnswers(), repeated, input, _ -> {});
+        Project project = proposeProject.execute(
+                form.proposal(initiative.id()), form.criteriaAnswers(), repeated, input, _ -> {});
+        outgrownDraft(initiative)
+                .filter(it -> it.path("name").asString("").strip().equals(project.name()))
+                .ifPresent(_ -> drafts.drop(drafts.form(ProjectModels.SMALL_PROPOSAL, initiative.id())));
+        return project;
     }
 }

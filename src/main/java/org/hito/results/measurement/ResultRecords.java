@@ -94,7 +94,7 @@ class ResultRecords implements RecordDeclaration {
                         ResultAuditEvents.INDICATOR_REASSIGNED,
                         ResultAuditEvents.MEASURED,
                         SharedAuditEvents.RESULTS_MEASUREMENT_CORRECTED,
-                        ResultAuditEvents.STARTING_POINT_FROZEN,
+                        SharedAuditEvents.STARTING_POINT_FROZEN,
                         ResultAuditEvents.TARGETS_ADDED)
                 .with(indicatorEvents(), measurementEvents())
                 .amendable(INDICATOR, ResultAuditEvents.INDICATOR_CORRECTED, ResultAuditEvents.INDICATOR_ANNULLED)

@@ -8,9 +8,9 @@ import java.util.stream.Stream;
 import org.hito.audit.AuditEntry;
 import org.hito.audit.AuditLog;
 import org.hito.audit.AuditStream;
+import org.hito.audit.SharedAuditEvents;
 import org.hito.platform.sql.Rows;
 import org.hito.platform.text.NameNormaliser;
-import org.hito.results.ResultAuditEvents;
 import org.hito.results.indicator.Indicator;
 import org.hito.results.indicator.Indicators;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -76,7 +76,7 @@ public class StartingPoints {
                             + " VALUES (?, ?, ?, ?, ?, ?)")
                     .params(work, position, it.indicator(), it.value(), it.on(), it.source())
                     .update();
-            auditLog.record(AuditEntry.of(AuditStream.initiative(initiative), ResultAuditEvents.STARTING_POINT_FROZEN)
+            auditLog.record(AuditEntry.of(AuditStream.initiative(initiative), SharedAuditEvents.STARTING_POINT_FROZEN)
                     .with("work", work.toString())
                     .with("indicator", it.indicator())
                     .with("baseline", it.value())

@@ -154,6 +154,10 @@ public class TaskOperations {
         return queries.openOf(businessKey, null).stream().anyMatch(row -> elements.contains(row.element()));
     }
 
+    public List<TaskRow> open(String businessKey) {
+        return queries.openOf(businessKey, null);
+    }
+
     /** Open tasks of a process at these elements, whatever initiative they belong to. */
     @Transactional(propagation = Propagation.SUPPORTS)
     public List<TaskRow> openAt(String process, Collection<String> elements) {

@@ -188,7 +188,7 @@ class PassedByTest {
 
         assertThat(Answer.of(mvc, 200, get(session.substring("/api".length())).with(as.visitor(secretary))))
                 .contains("La iniciativa está en pausa")
-                .doesNotContain("Abrir este punto");
+                .doesNotContain("Abrir la votación");
     }
 
     @Test

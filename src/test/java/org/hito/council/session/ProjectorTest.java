@@ -101,6 +101,20 @@ class ProjectorTest extends SessionFixture {
     }
 
     @Test
+    void theGuestOfOnePointKeepsTheOthersToTheirTitles() {
+        begin("0", "1", "2", "3", "4");
+        send(200, secretary, session + "/items", "{'title':'Salario','text':'Se propone una cifra.'}");
+        send(200, secretary, session + "/items/1/guests", "{'name':'%s'}".formatted(GUEST));
+        send(200, secretary, session + "/items/2/present", "{}");
+
+        assertThat(wall(secretary)).contains("Salario").doesNotContain("una cifra");
+        assertThat(page(member(0), session)).contains(GUEST + ", con invitación a otro punto, no está en la sala");
+        send(200, member(0), session + "/items/2/clear-room", "{}");
+        assertThat(wall(secretary)).contains("una cifra");
+        assertThat(page(secretary, session + "/projector")).contains("data-guarded=\"true\"");
+    }
+
+    @Test
     void seededSessionsProjectNothingThatTheRoomMayNotRead() {
         for (int seed = 0; seed < Depth.of(3, 12, 200); seed++) {
             new Sitting(new Random(new Random(seed).nextLong()), "seed " + seed).run();

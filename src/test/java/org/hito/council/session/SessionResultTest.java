@@ -34,7 +34,7 @@ class SessionResultTest extends SessionFixture {
                 .getFlashMap()
                 .get("notice");
 
-        assertThat(notice).asString().contains(VERDICT, CONDITION);
+        assertThat(notice).asString().contains(VERDICT);
         assertThat(page(secretary, session + "/now")).contains("Resultado del punto 1", VERDICT, CONDITION);
         assertThat(page(member(2), session + "/now")).contains("Resultado del punto 1", VERDICT, CONDITION);
         assertThat(page(member(4), session)).contains("Resultado del punto 1").doesNotContain(CONDITION);

@@ -23,7 +23,7 @@ import org.hito.platform.problem.NotAllowed;
 import org.hito.platform.problem.StateConflict;
 import org.jspecify.annotations.Nullable;
 
-/** The chair confirms that a point's recused members have left the room, and that its guests may stay. */
+/** The chair confirms that a point's own guests may stay, and that other guests and its recused members are outside. */
 @CommandRoute(
         name = "clear-room",
         summary = "Confirm who may see an agenda point on the projector",

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.hito.council.round.RoundAccess;
 import org.hito.council.session.AgendaPoint;
 import org.hito.council.session.ProjectionTable;
@@ -19,11 +20,17 @@ import org.springframework.stereotype.Component;
 public class Onlookers {
 
     /**
-     * A guest of the point, or a present member who is recused from it.
+     * A guest of the session, or a present member who is recused from the point. Nobody records when a guest comes or goes.
      *
      * @param visit changes when a member is recorded as leaving and coming back, so that the chair is asked again
      */
-    public record Onlooker(String visit, String name, boolean guest) {}
+    public record Onlooker(String visit, String name, Kind kind) {}
+
+    public enum Kind {
+        RECUSED,
+        GUEST,
+        GUEST_OF_ANOTHER_POINT
+    }
 
     private final GuestsAndApologies guests;
     private final RoundAccess rounds;
@@ -43,17 +50,27 @@ public class Onlookers {
             UUID person = seat.person();
             if (seat.present() && person != null && rounds.isRecused(person, point.item())) {
                 String name = people.find(person).map(PersonView::displayName).orElse(seat.institution());
-                all.add(new Onlooker(person + " " + seat.attendancePeriods().size(), name, false));
+                all.add(new Onlooker(person + " " + seat.attendancePeriods().size(), name, Kind.RECUSED));
             }
         }
-        guests.guests(session.id()).stream()
-                .filter(it -> it.number() == point.number())
-                .forEach(it -> all.add(new Onlooker(it.id().toString(), it.name(), true)));
+        guests.guests(session.id())
+                .forEach(it -> all.add(new Onlooker(
+                        it.id().toString(),
+                        it.name(),
+                        it.number() == point.number() ? Kind.GUEST : Kind.GUEST_OF_ANOTHER_POINT)));
         if (!all.isEmpty()) {
             List<String> cleared = projection.cleared(session.id(), point.number());
             all.removeIf(it -> cleared.contains(it.visit()));
         }
         return all;
+    }
+
+    /** Whether anybody who may not see the point could come in, whatever the chair has ruled. */
+    public boolean mayComeIn(Session session, AgendaPoint point) {
+        return !guests.guests(session.id()).isEmpty()
+                || session.seats().stream()
+                        .flatMap(it -> Stream.of(it.holder(), it.substitute()))
+                        .anyMatch(it -> it != null && rounds.isRecused(it, point.item()));
     }
 
     public static String names(List<Onlooker> onlookers) {

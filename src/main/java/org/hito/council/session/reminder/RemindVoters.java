@@ -26,7 +26,7 @@ import org.hito.platform.Permission;
 import org.hito.platform.problem.NotAllowed;
 import org.hito.platform.problem.StateConflict;
 import org.hito.workflow.task.Audience;
-import org.hito.workflow.task.TaskQueries;
+import org.hito.workflow.task.TaskOperations;
 import org.hito.workflow.task.TaskRow;
 import org.hito.workflow.task.pending.InAppNotifications;
 import org.hito.workflow.task.step.DailyReminderLimit;
@@ -51,7 +51,7 @@ public class RemindVoters implements ButtonCommand<RoundContext, None> {
     private final RoundContextLoader contexts;
     private final SessionAccess sessions;
     private final People people;
-    private final TaskQueries tasks;
+    private final TaskOperations tasks;
     private final DailyReminderLimit limit;
     private final InAppNotifications notifications;
     private final CouncilAuditWriter auditLog;
@@ -62,7 +62,7 @@ public class RemindVoters implements ButtonCommand<RoundContext, None> {
             RoundContextLoader contexts,
             SessionAccess sessions,
             People people,
-            TaskQueries tasks,
+            TaskOperations tasks,
             DailyReminderLimit limit,
             InAppNotifications notifications,
             CouncilAuditWriter auditLog,
@@ -118,7 +118,7 @@ public class RemindVoters implements ButtonCommand<RoundContext, None> {
         String path = "/rounds/" + round.id();
         Set<UUID> recipients = recipients(context);
         notifications.withdraw(CouncilAuditEvents.VOTERS_REMINDED, null, Map.of("path", path));
-        for (TaskRow task : tasks.openOf(round.item().id().toString(), null)) {
+        for (TaskRow task : tasks.open(round.item().id().toString())) {
             notifications.put(
                     round.roll().stream()
                             .filter(it -> it.seat().equals(task.seat()))

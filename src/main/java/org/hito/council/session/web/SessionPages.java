@@ -1,25 +1,14 @@
 package org.hito.council.session.web;
 
 import jakarta.servlet.http.HttpServletResponse;
-import java.time.Clock;
-import java.util.Optional;
-import java.util.TreeMap;
 import org.hito.council.body.Bodies;
-import org.hito.council.session.AgendaPoint;
-import org.hito.council.session.AttendanceChoice;
 import org.hito.council.session.MinutesOfSession;
-import org.hito.council.session.ProjectionTable;
 import org.hito.council.session.Session;
 import org.hito.council.session.SessionAccess;
 import org.hito.council.session.SessionMode;
-import org.hito.council.session.SessionStatus;
-import org.hito.council.session.attendance.TakeAttendance;
-import org.hito.council.session.officer.SessionOfficers;
-import org.hito.council.session.projection.ProjectorPanels;
 import org.hito.council.session.recordedvote.RecordedHands;
 import org.hito.council.session.team.TeamAgenda;
 import org.hito.council.session.team.TeamAgendas;
-import org.hito.platform.AsOfTime;
 import org.hito.platform.Ids;
 import org.hito.platform.i18n.DateFormatter;
 import org.hito.platform.problem.NotFound;
@@ -41,44 +30,35 @@ class SessionPages {
 
     private final SessionAccess access;
     private final SessionViews views;
-    private final TakeAttendance attendance;
     private final MinutesOfSession minutes;
     private final DateFormatter dateFormatter;
     private final Bodies bodies;
-    private final SessionOfficers officers;
-    private final Clock clock;
     private final SessionAgendaSection agenda;
     private final RecordedHands recordedHands;
-    private final ProjectionTable projection;
-    private final ProjectorPanels panels;
+    private final SessionNowSection now;
+    private final SessionRollSection roll;
     private final TeamAgendas teamAgendas;
 
     SessionPages(
             SessionAccess access,
             SessionViews views,
-            TakeAttendance attendance,
             MinutesOfSession minutes,
             DateFormatter dateFormatter,
             Bodies bodies,
-            SessionOfficers officers,
-            Clock clock,
             SessionAgendaSection agenda,
             RecordedHands recordedHands,
-            ProjectionTable projection,
-            ProjectorPanels panels,
+            SessionNowSection now,
+            SessionRollSection roll,
             TeamAgendas teamAgendas) {
         this.access = access;
         this.views = views;
-        this.attendance = attendance;
         this.minutes = minutes;
         this.dateFormatter = dateFormatter;
         this.bodies = bodies;
-        this.officers = officers;
-        this.clock = clock;
         this.agenda = agenda;
         this.recordedHands = recordedHands;
-        this.projection = projection;
-        this.panels = panels;
+        this.now = now;
+        this.roll = roll;
         this.teamAgendas = teamAgendas;
     }
 
@@ -98,7 +78,7 @@ class SessionPages {
         if (vote && open != null && open.may("vote") && !open.voted()) {
             return "redirect:/rounds/" + open.round();
         }
-        addNow(model, session, meeting);
+        now.addTo(model, session, meeting);
         agenda.addTo(model, session, meeting);
         model.addAttribute("myHands", recordedHands.mine(session));
         if (meeting.may("move")) {
@@ -106,11 +86,7 @@ class SessionPages {
                     "shortNotice", bodies.get(session.body()).rule().shortNotice() && access.chairs(session.body()));
         }
         model.addAttribute("heldOn", dateFormatter.day(session.planned()));
-        model.addAttribute("early", session.status() == SessionStatus.CONVENED && session.isEarly(clock.instant()));
-        if (meeting.may("officers")) {
-            model.addAttribute("candidates", new TreeMap<>(officers.candidates(session, attendance.seats(session))));
-        }
-        model.addAttribute("modes", AttendanceChoice.values());
+        roll.addTo(model, session, meeting);
         model.addAttribute("sessionModes", SessionMode.values());
         model.addAttribute("minutes", minutes.of(session.id()));
         return "council/session";
@@ -124,30 +100,11 @@ class SessionPages {
             HttpServletResponse response,
             Model model) {
         Session session = seen(id);
-        String state = addNow(model, session, views.of(session));
+        String state = now.addTo(model, session, views.of(session));
         if (was != null && !was.equals(state)) {
             response.setHeader("HX-Refresh", "true");
         }
         return "council/session :: now";
-    }
-
-    /** Returns a fingerprint that changes whenever the rest of the page does. */
-    private String addNow(Model model, Session session, SessionView meeting) {
-        Optional<AgendaPoint> shown = AsOfTime.read() == null ? projection.shown(session) : Optional.empty();
-        ProjectorPanels.Panel panel = AsOfTime.read() == null ? panels.of(access.context(session), shown) : null;
-        String state = meeting.state() + (panel == null ? "" : panel.state());
-        model.addAttribute("meeting", meeting);
-        model.addAttribute("state", state);
-        model.addAttribute("projector", panel);
-        model.addAttribute(
-                "latestResult",
-                shown.filter(it -> it.round() != null && !it.open())
-                        .flatMap(point -> meeting.agenda().stream()
-                                .filter(it -> it.number() == point.number())
-                                .findFirst())
-                        .orElse(null));
-        model.addAttribute("advisory", bodies.get(session.body()).advisory());
-        return state;
     }
 
     private Session seen(String id) {

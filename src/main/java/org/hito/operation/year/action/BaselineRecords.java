@@ -5,10 +5,10 @@ import java.util.Set;
 import org.hito.audit.Comparison;
 import org.hito.audit.Comparison.Match;
 import org.hito.audit.Comparison.Reading;
+import org.hito.audit.SharedAuditEvents;
 import org.hito.audit.record.AuditedRows;
 import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
-import org.hito.results.ResultAuditEvents;
 import org.springframework.stereotype.Component;
 
 /**
@@ -32,7 +32,7 @@ class BaselineRecords implements RecordDeclaration {
     private List<Comparison> comparisons() {
         return List.of(new Comparison(
                 "starting-point",
-                Set.of(ResultAuditEvents.STARTING_POINT_FROZEN),
+                Set.of(SharedAuditEvents.STARTING_POINT_FROZEN),
                 List.of("work", "indicator"),
                 List.of("baseline", "day", "source"),
                 Match.LAST,
