@@ -209,7 +209,7 @@ public class ComparedColumnsTest {
             actor_consent_link calendar_address password_link sign_in_link | secret links
             actor_import* spreadsheet_* | uploaded lists of organisations
             import_item | the list of the records that an import stored
-            council_session_projection | what a session's projector shows
+            council_session_projection | what a projector shows
             council_sealed_vote | secret ballots while their vote is open
             inbox_draft inbox_start_draft inbox_step_draft | drafts of forms
             inbox_audience inbox_former_audience | assignees and planned dates of tasks

@@ -61,7 +61,7 @@ class CouncilSessionRecords implements RecordDeclaration {
         return List.of(RecordType.of("session", "council_session")
                 .notCompared(
                         "agendas of unfinished sessions; order, documents, guests, apologies and remarks; "
-                                + "attendance before closing",
+                                + "attendance before closing; what a projector shows",
                         "They prepare a session. Its outcomes, final attendance and minutes are compared.")
                 .searchable(Searchable.of(
                                 "session",
@@ -78,6 +78,7 @@ class CouncilSessionRecords implements RecordDeclaration {
                         "council_session_guest",
                         "council_session_hand",
                         "council_session_point",
+                        "council_session_projection",
                         "council_session_remark",
                         "council_session_seat",
                         "council_agenda_paper",

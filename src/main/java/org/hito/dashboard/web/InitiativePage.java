@@ -19,7 +19,7 @@ import org.springframework.ui.Model;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 
-/** The overview page of an initiative (status, next steps, assignees and decisions) and the page of its council rounds. */
+/** The overview page of an initiative: its status, next steps, assignees and decisions. */
 @Controller
 class InitiativePage {
 
