@@ -22,7 +22,7 @@ public record Slide(boolean cover, List<Part> parts) {
 
     static final int HEIGHT = 572;
 
-    /** The pixels above the content of a cover, which stands in the middle. */
+    /** The pixels above the content of a cover, which is centred vertically. */
     public int indent() {
         return cover ? (HEIGHT - parts.stream().mapToInt(Part::height).sum()) / 2 : 0;
     }

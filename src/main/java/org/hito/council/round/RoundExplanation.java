@@ -32,6 +32,8 @@ public final class RoundExplanation {
         return sentences(sealed).stream()
                 .map(it ->
                         round.call().inSession() && it.key().equals("council.tally.quorum.missing") ? inRoom(it) : it)
+                .map(it ->
+                        it.key().equals("council.tally.votes") ? round.tally().voteCountsForReader() : it)
                 .toList();
     }
 

@@ -2,8 +2,6 @@ package org.hito.council.round;
 
 import java.util.Locale;
 import org.hito.council.rule.Outcome;
-import org.hito.council.rule.Tally;
-import org.hito.council.rule.Vote;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
@@ -49,16 +47,8 @@ public class RoundSummaries {
                                 : "status." + outcome.badge(round.item().aboutRequest()),
                         null,
                         locale),
-                counted ? counts(round.tally(), locale) : null,
+                counted ? round.tally().voteCountsForReader().in(messages, locale) : null,
                 dispute == null ? null : dispute.sentence().in(messages, locale),
                 "/rounds/" + round.id());
-    }
-
-    /** Without the page around it, "no votes in favour" would make a conditional approval read like a defeat. */
-    private String counts(Tally tally, Locale locale) {
-        boolean onlyConditional = tally.count(Vote.APPROVE) == 0 && tally.count(Vote.APPROVE_WITH_CONDITIONS) > 0;
-        return onlyConditional
-                ? tally.voteCounts("council.tally.votes.conditional").in(messages, locale)
-                : tally.voteCounts().in(messages, locale);
     }
 }

@@ -66,8 +66,13 @@ public record Tally(
         return voteCounts("council.tally.votes");
     }
 
-    /** The same counts in other words. */
-    public RuleMessage voteCounts(String key) {
+    /** The same, except that a conditional approval does not begin with "no votes in favour" and read like a defeat. */
+    public RuleMessage voteCountsForReader() {
+        boolean onlyConditional = count(Vote.APPROVE) == 0 && count(Vote.APPROVE_WITH_CONDITIONS) > 0;
+        return onlyConditional ? voteCounts("council.tally.votes.conditional") : voteCounts();
+    }
+
+    private RuleMessage voteCounts(String key) {
         return RuleMessage.of(
                 key,
                 count(Vote.APPROVE),

@@ -63,7 +63,9 @@ class SessionLifeTest {
 
         String session = client.convened(secretary, first.body());
         assertThat(fixture.last(first).end().status()).isEqualTo(RoundStatus.HELD);
-        assertThat(fixture.last(first).end().grounds()).contains("Sala 3");
+        assertThat(fixture.last(first).end().grounds())
+                .contains("Se decide en la sesión")
+                .doesNotContain("Sala 3");
         assertThat(client.tasks(secretary)).containsExactly("record-attendance");
         client.refused(409, first.chair(), post(session + "/attendance"), client.attendance(7, "0", "1"));
         clock.moveTo(client.planned(session, secretary));

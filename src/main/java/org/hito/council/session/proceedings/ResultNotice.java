@@ -28,7 +28,7 @@ class ResultNotice {
     Redirect of(UUID counted, Redirect standard) {
         Round round = rounds.get(counted);
         Locale locale = LocaleContextHolder.getLocale();
-        String text = round.explanation().sentences().stream()
+        String text = round.explanation().forReader(round.secrecy().countIsSealed()).stream()
                 .map(it -> it.in(texts, locale))
                 .collect(Collectors.joining(" "));
         Outcome outcome = round.end().outcome();
