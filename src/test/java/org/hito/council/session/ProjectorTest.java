@@ -102,8 +102,10 @@ class ProjectorTest extends SessionFixture {
 
     @Test
     void theGuestOfOnePointKeepsTheOthersToTheirTitles() {
-        begin("0", "1", "2", "3", "4");
+        convene(CouncilRule.SIMPLE);
         send(200, secretary, session + "/items", "{'title':'Salario','text':'Se propone una cifra.'}");
+        clock.moveTo(planned);
+        attend(secretary, "0", "1", "2", "3", "4");
         send(200, secretary, session + "/items/1/guests", "{'name':'%s'}".formatted(GUEST));
         send(200, secretary, session + "/items/2/present", "{}");
 

@@ -38,6 +38,7 @@ class HistoryTablesTest {
             "calendar_address",
             "contribution_due",
             "council_sealed_vote",
+            "council_session_projection",
             "council_vote_asked",
             "demo_part",
             "engine_external_attempt",

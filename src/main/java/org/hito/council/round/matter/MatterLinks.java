@@ -45,8 +45,8 @@ public class MatterLinks {
         return roundAccess.seesMattersOf(initiative, body) || opensRound(round);
     }
 
-    public boolean hasSlides(UUID item, @Nullable UUID initiative, UUID body) {
-        return roundAccess.seesMattersOf(initiative, body) && roundAccess.mayReadDocuments(item);
+    public boolean seesMattersOf(@Nullable UUID initiative, UUID body) {
+        return roundAccess.seesMattersOf(initiative, body);
     }
 
     public boolean opensRound(UUID round) {

@@ -10,8 +10,10 @@ import org.jspecify.annotations.Nullable;
  *
  * @param opensInitiative whether the reader can open the matter's initiative
  * @param openableRounds those of the linked rounds that the reader can open
+ * @param hasSlides whether the reader can download the matter's slides
  */
-public record RoundLinks(boolean opensInitiative, Set<UUID> openableRounds, List<Document> documents) {
+public record RoundLinks(
+        boolean opensInitiative, Set<UUID> openableRounds, List<Document> documents, boolean hasSlides) {
 
     /** @param obstacle the message key of the reason why the reader cannot open it, or null */
     public record Document(

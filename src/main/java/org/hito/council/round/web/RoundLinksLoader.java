@@ -31,7 +31,9 @@ class RoundLinksLoader {
         return new RoundLinks(
                 initiative != null && links.opensInitiative(initiative),
                 openable,
-                round.papersClosed() ? List.of() : documents(round, initiative));
+                round.papersClosed() ? List.of() : documents(round, initiative),
+                !round.papersClosed()
+                        && links.seesMattersOf(initiative, round.body().id()));
     }
 
     /** The rounds of the decision that the matter replaces, and of the one that replaces it. */

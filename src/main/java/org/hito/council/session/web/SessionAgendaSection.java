@@ -3,6 +3,8 @@ package org.hito.council.session.web;
 import java.util.List;
 import org.hito.council.body.Bodies;
 import org.hito.council.round.lifecycle.SetDeadline;
+import org.hito.council.round.matter.MatterLinks;
+import org.hito.council.session.AgendaStatus;
 import org.hito.council.session.Session;
 import org.hito.council.session.agenda.EarlierActionItems;
 import org.hito.council.session.agenda.MinutesAwaitingApproval;
@@ -23,6 +25,7 @@ class SessionAgendaSection {
     private final EarlierActionItems earlierActionItems;
     private final SetDeadline deadline;
     private final WaitingMatters matters;
+    private final MatterLinks links;
 
     SessionAgendaSection(
             ProposeForAgenda propose,
@@ -31,7 +34,8 @@ class SessionAgendaSection {
             Bodies bodies,
             EarlierActionItems earlierActionItems,
             SetDeadline deadline,
-            WaitingMatters matters) {
+            WaitingMatters matters,
+            MatterLinks links) {
         this.propose = propose;
         this.minutesAwaitingApproval = minutesAwaitingApproval;
         this.noticePeriod = noticePeriod;
@@ -39,6 +43,7 @@ class SessionAgendaSection {
         this.earlierActionItems = earlierActionItems;
         this.deadline = deadline;
         this.matters = matters;
+        this.links = links;
     }
 
     void addTo(Model model, Session session, SessionView meeting) {
@@ -55,6 +60,14 @@ class SessionAgendaSection {
             model.addAttribute(
                     "lastClosing", deadline.latest(bodies.get(session.body()).rule()));
         }
+        model.addAttribute(
+                "withSlides",
+                meeting.agenda().stream()
+                        .filter(it -> !it.heard() && !it.papersClosed() && it.status() != AgendaStatus.LEFT_OUT)
+                        .filter(it ->
+                                links.seesMattersOf(session.point(it.number()).initiative(), session.body()))
+                        .map(SessionView.PointView::item)
+                        .toList());
         model.addAttribute("agreed", session.status().upcomingOrRunning() ? earlierActionItems.of(session) : List.of());
     }
 }
