@@ -62,7 +62,8 @@
             "workflow :: deadline",
             "workflow :: engine",
             "workflow :: task",
-            "workflow :: tasklist"
+            "workflow :: tasklist",
+"workflow :: teamwork"
         })
 @ApiTag(ApiSubject.PORTFOLIO)
 @NullMarked

@@ -148,7 +148,7 @@ class RecordTamperingIT {
             project_deliverable | project | deliverable owner starts_on due_on status progress deviation
             project_result | project | result indicator baseline target measured comment
             project_partner | project | name kind part
-            project_sharing | project | shared
+            values of project_sharing | project | shared
             project_flag | project | rule answer reason | answer IS NOT NULL
             project_assessment | assessment | finding at | number = (SELECT max(number) FROM project_assessment l WHERE l.project = t.project)
             project_contribution | project | contributor kind form amount description
@@ -230,6 +230,15 @@ class RecordTamperingIT {
                 UPDATE operation_action SET money = 1
                 UPDATE operation_action SET owner = 'Nadie'
                 DELETE FROM operation_action a WHERE NOT EXISTS (SELECT FROM contribution_movement WHERE action = a.id)
+                """));
+        assertThat(missed).isEmpty();
+    }
+
+    @Test
+    void forgedSharingOfAProjectIsDetected() throws SQLException {
+        List<String> missed = owning(owner -> Forgeries.missed(records, owner, "project-sharing", """
+                INSERT INTO project_sharing (project, shared) SELECT id, true FROM project ON CONFLICT DO NOTHING
+                DELETE FROM project_sharing
                 """));
         assertThat(missed).isEmpty();
     }

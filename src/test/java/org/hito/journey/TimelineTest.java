@@ -83,24 +83,17 @@ class TimelineTest extends ProjectJourney {
     }
 
     @Test
-    void rowShowsTheThreeOldestPendingItemsAndCountsTheRest() {
+    void rowShowsOnePendingItem() {
         JsonNode line = portfolio("director").stream()
                 .filter(it -> it.at("/initiative/id").asString().equals(energy()))
                 .findFirst()
                 .orElseThrow();
         List<String> all = waiting(List.of(line));
 
-        String page = page("director", "/cockpit?q=energia");
-        List<String> told = Pattern.compile(
-                        "class=\"row-part\"><span>([^<]*)</span><span class=\"row-note\">[^<]*desde")
-                .matcher(page)
-                .results()
-                .map(it -> HtmlUtils.htmlUnescape(it.group(1)))
-                .toList();
+        String page = HtmlUtils.htmlUnescape(page("director", "/cockpit?q=energia"));
 
         assertThat(all).hasSizeGreaterThan(3);
-        assertThat(told).containsSequence(all.subList(0, 3));
-        assertThat(page).contains(">y " + (all.size() - 3) + " más<");
+        assertThat(all.stream().distinct().filter(it -> page.contains(">" + it + "<"))).hasSize(1);
     }
 
     @Test
@@ -223,7 +216,7 @@ class TimelineTest extends ProjectJourney {
 
         assertThat(told).hasSize(4);
         assertThat(Set.copyOf(moves.findValuesAsString("workingDays"))).hasSize(1);
-        assertThat(expected(reference)).as("the cockpit").isEqualTo(told);
+        assertThat(milestones(reference).findValuesAsString("planned")).as("the timeline").isEqualTo(told);
         assertThat(client.get("director", path)
                         .must(200)
                         .body()
@@ -235,7 +228,7 @@ class TimelineTest extends ProjectJourney {
                         .body()
                         .path("items")
                         .valueStream()
-                        .filter(it -> it.path("path").asString().endsWith(initiative))
+                        .filter(it -> it.path("id").asString().startsWith("milestone-" + initiative))
                         .map(it -> it.path("day").asString()))
                 .containsExactlyElementsOf(told);
         assertThat(milestones(reference).findValuesAsString("firstPlanned"))
@@ -282,7 +275,7 @@ class TimelineTest extends ProjectJourney {
 
         assertThat(client.page(as.session("director"), "/initiatives/" + id))
                 .contains("desde el " + since, "hasta el " + due);
-        assertThat(client.page(as.session("director"), "/cockpit")).contains("desde el " + since + ", hasta el " + due);
+        assertThat(client.page(as.session("director"), "/cockpit")).contains(", hasta el " + due);
     }
 
     private String day(JsonNode waits, String field) {

@@ -86,6 +86,14 @@ public class RoundList {
     public record Open(
             UUID id, UUID item, UUID initiative, @Nullable Phase phase, Instant deadline) {}
 
+    /** The open votes on their milestones, whether or not the user sees them. */
+    public List<Open> openOnMilestones(Collection<UUID> initiatives) {
+        return jdbc.sql("""
+                SELECT r.id, r.item, i.initiative, i.phase, r.deadline FROM council_round r JOIN council_item i ON i.id = r.item
+                WHERE r.status = 'OPEN' AND i.type = 'MILESTONE' AND i.initiative = ANY (?)
+                """).param(initiatives.toArray(UUID[]::new)).query(Rows.of(Open.class)).list();
+    }
+
     /** Returns the open rounds of these initiatives. */
     public List<Open> openIn(Collection<UUID> initiatives) {
         return visibility

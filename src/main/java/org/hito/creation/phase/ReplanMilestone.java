@@ -152,6 +152,7 @@ public class ReplanMilestone implements InputCommand<Initiative, ReplanMilestone
     @Transactional(propagation = Propagation.MANDATORY)
     public void afterHold(UUID id, Instant since) {
         int held = workingDays.between(since, clock.instant());
+plannedDates.postponeLaunch(initiatives.get(id), it -> workingDays.plus(it, held));
         List<Move> moves = initiatives.change(id, it -> {
             List<Move> open = MilestonePlan.of(it.milestones()).moved(held, workingDays);
             open.forEach(move -> it.replan(move.phase(), move.to()));
@@ -169,7 +170,7 @@ public class ReplanMilestone implements InputCommand<Initiative, ReplanMilestone
     /** Records the change, and moves tasks, reminder and notifications to the new date. */
     private void applyMove(UUID id, Move move) {
         changes.store(id, move, currentUser.get().person(), clock.instant());
-        plannedDates.reschedule(id, move.phase(), move.to());
+        plannedDates.reschedule(id, move.phase());
         inAppNotifications.withdraw(
                 SharedAuditEvents.INITIATIVE_DELAYED,
                 id,

@@ -1,5 +1,6 @@
 package org.hito.creation.progress;
 
+import org.hito.workflow.teamwork.Todo;
 import java.util.List;
 import java.util.Optional;
 import org.hito.initiative.Initiative;
@@ -15,6 +16,14 @@ record PhaseProgress(Initiative initiative, Phase phase, String definition, List
                 .toList();
         return new StepCount(
                 (int) required.stream().filter(it -> it.state().isFinished()).count(), required.size());
+    }
+
+    /** Counts the required steps that are still to be completed, although their writer has finished. */
+    int written(List<Todo> todos) {
+        return (int) steps.stream()
+                .filter(it -> it.kind() == PhaseStep.Kind.REQUIRED && it.isPending() && !it.isRepeated())
+                .filter(it -> todos.stream().anyMatch(todo -> todo.done() && it.form().equals(todo.step())))
+                .count();
     }
 
     boolean has(String form) {

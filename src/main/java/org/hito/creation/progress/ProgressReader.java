@@ -1,5 +1,6 @@
 package org.hito.creation.progress;
 
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -57,6 +58,15 @@ class ProgressReader {
             waived = waivers.of(initiatives).stream()
                     .collect(Collectors.groupingBy(
                             StepWaiver::initiative, Collectors.mapping(StepWaiver::element, Collectors.toSet())));
+        }
+
+        /** When the first task of the running phase opened. */
+        Instant began(Initiative initiative) {
+            return tasksByKey.getOrDefault(initiative.id().toString(), List.of()).stream()
+                    .filter(it -> phaseOf(it) == initiative.phase() && !it.process().equals(PhaseModels.LIFECYCLE))
+                    .map(TaskRow::created)
+                    .findFirst()
+                    .orElse(initiative.registeredAt());
         }
 
         PhaseProgress of(Initiative initiative, Phase phase) {

@@ -1,5 +1,6 @@
 package org.hito.dashboard.calendar;
 
+import org.hito.initiative.schedule.LaunchDates;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.UUID;
@@ -15,7 +16,7 @@ import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** Loads calendar entries for milestones: on the planned date, or on the decision date once approved. */
+/** Loads calendar entries for milestones and launches: on the planned date, or on the day on which they were reached. */
 @Component
 class MilestoneCalendarItems {
 
@@ -40,6 +41,20 @@ class MilestoneCalendarItems {
                ORDER BY m.decided, m.initiative LIMIT :most)) m
             """.formatted(CalendarQuery.SPANS, InitiativeAccess.SEES_ANY + " AND " + InitiativeAccess.SEEN);
 
+    /** A launch is on its planned day until it has taken place. */
+    private static final String LAUNCHES = """
+            WITH launch AS MATERIALIZED (
+              SELECT i.id AS initiative, i.name, coalesce(i.launched_on, l.planned) AS day, i.launched_on IS NOT NULL AS held,
+                i.status = 'ON_HOLD' AS on_hold
+              FROM initiative_view i JOIN (%s) l ON l.initiative = i.id
+              WHERE CASE WHEN i.launched_on IS NULL THEN i.status <> 'CLOSED'
+                ELSE i.launched_on >= (i.registered_at AT TIME ZONE :zone)::date END AND %s)
+            SELECT l.* FROM %s CROSS JOIN LATERAL (
+              SELECT * FROM launch WHERE day BETWEEN span.first AND span.last ORDER BY day, initiative LIMIT :most) l
+            """.formatted(LaunchDates.ALL, InitiativeAccess.SEES_ANY + " AND " + InitiativeAccess.SEEN, CalendarQuery.SPANS);
+
+    record LaunchDay(UUID initiative, String name, LocalDate day, boolean held, boolean onHold) {}
+
     /** @param decided null while it is not approved */
     record Day(
             UUID initiative,
@@ -62,7 +77,7 @@ class MilestoneCalendarItems {
     }
 
     Stream<CalendarItem> of(CalendarQuery days) {
-        return find(days, true);
+        return Stream.concat(find(days, true), launches(days));
     }
 
     Stream<CalendarItem> unapproved(CalendarQuery days) {
@@ -77,6 +92,16 @@ class MilestoneCalendarItems {
                 .list()
                 .stream()
                 .map(this::toEntry);
+    }
+
+    private Stream<CalendarItem> launches(CalendarQuery days) {
+        String launch = texts.getMessage("forecast.launch", null, LocaleContextHolder.getLocale());
+        return days.bind(access.bind(jdbc.sql(LAUNCHES)), calendar)
+                .param("zone", calendar.zone().getId())
+                .query(Rows.of(LaunchDay.class))
+                .list().stream()
+                .map(it -> new CalendarItem(Kind.MILESTONE, "launch-" + it.initiative(), it.day(), null, null, launch + ": " + it.name(),
+                        "/initiatives/" + it.initiative(), it.held(), null, it.onHold()));
     }
 
     private CalendarItem toEntry(Day it) {

@@ -72,6 +72,14 @@ public record ExecutiveSummary(
         return BudgetLineTotal.mayWithhold(budgetLines());
     }
 
+    /** The initiatives whose launch is expected after its planned day even at the earliest, latest first. */
+    public List<Timeline.Line> lateLaunches() {
+        return lines.stream()
+                .filter(it -> it.outlook().launch().daysLate() > 0)
+                .sorted(Comparator.comparingLong(it -> -it.outlook().launch().daysLate()))
+                .toList();
+    }
+
     public boolean hasMovedDates() {
         return lines.stream().anyMatch(it -> !it.health().rescheduled().isEmpty());
     }

@@ -1,5 +1,8 @@
 package org.hito.dashboard.report;
 
+import org.hito.initiative.schedule.DayRange;
+import java.util.Objects;
+import org.hito.initiative.schedule.Outlook;
 import static org.hito.dashboard.report.ReportRows.row;
 import static org.hito.dashboard.report.ReportRows.rows;
 
@@ -122,6 +125,7 @@ public class ReportPdf {
         achievements.table(report.achievements()).ifPresent(tables::add);
         tables.addAll(funding.coverage(summary));
         tables.add(statuses(summary));
+tables.add(lateLaunches(summary));
         tables.add(pending(summary));
         tables.add(funding.totals(
                 chapters.title(ReportSection.YEAR_MONEY, report), ReportSection.YEAR_MONEY, summary.yearTotals()));
@@ -157,6 +161,15 @@ public class ReportPdf {
                                 it.health().overall(),
                                 reportRows.mainReason(it.health()))),
                 counts);
+    }
+
+    private ReportTable lateLaunches(ExecutiveSummary summary) {
+        return text.table(text.get("report.late-launches"), List.of("initiative", "planned", "earliest", "latest"),
+                rows(summary.lateLaunches(), it -> {
+                    Outlook.Launch launch = it.outlook().launch();
+                    DayRange forecast = Objects.requireNonNull(launch.forecast());
+                    return row(it.initiative().name(), launch.planned(), forecast.earliest(), forecast.latest());
+                }), "");
     }
 
     private ReportTable pending(ExecutiveSummary summary) {

@@ -97,7 +97,7 @@ class ReportPdfChapters {
                         reportChapter.changed() ? text.get("integrity.warning.short") : "")
                 .filter(it -> !it.isEmpty())
                 .collect(Collectors.joining(" · "));
-        boolean created = line.stations().stream().allMatch(it -> it.reached() != null);
+        boolean created = line.outlook().milestones().stream().allMatch(it -> it.reached() != null);
         List<Chart> charts = report.chapters().size() > MAX_CHARTED
                 ? List.of()
                 : indicatorChartBuilder.of(reportChapter.indicators()).stream()

@@ -11,8 +11,8 @@ import java.util.function.Function;
 import org.hito.council.item.ItemTitles;
 import org.hito.dashboard.MilestoneSlippage;
 import org.hito.dashboard.status.Health;
-import org.hito.dashboard.timeline.MilestoneForecaster.ForecastBasis;
-import org.hito.dashboard.timeline.MilestoneForecaster.MilestoneForecast;
+import org.hito.initiative.schedule.Outlook.Basis;
+import org.hito.initiative.schedule.Outlook.MilestoneForecast;
 import org.hito.dashboard.timeline.Timeline;
 import org.hito.finance.totals.BudgetLineTotal;
 import org.hito.initiative.Phase;
@@ -71,7 +71,7 @@ class ReportRows {
         }
         return switch (section) {
             case INITIATIVES -> List.of(initiative(line));
-            case MILESTONES -> rows(line.stations(), it -> milestone(line, it));
+            case MILESTONES -> rows(line.outlook().milestones(), it -> milestone(line, it));
             case PENDING -> rows(reportChapter.pending(), it -> row(it.title(), it.forum(), it.since(), it.due()));
             case MONEY -> rows(line.money(), it -> money(section, it));
             case YEAR_MONEY -> rows(reportChapter.funds().money(), it -> money(section, it));
@@ -140,11 +140,10 @@ class ReportRows {
     private List<Object> initiative(Timeline.Line line) {
         InitiativeList.Row initiative = line.initiative();
         List<Object> cells = new ArrayList<>(row(initiative.reference(), text.stage(initiative)));
-        Phase phase = initiative.phase();
-        if (phase == null) {
-            cells.addAll(row(null, null, null, null, null, null));
+        MilestoneForecast next = line.outlook().next();
+if (next == null) { cells.addAll(row(null, null, null, null, null, null));
         } else {
-            MilestoneForecast next = line.stations().get(phase.ordinal());
+            Phase phase = next.milestone().phase();
             Move move = milestoneSlippage.of(initiative, phase);
             cells.addAll(row(
                     phase, next.milestone().planned(), expected(next), line.lateBy(), move.from(), move.workingDays()));
@@ -178,7 +177,7 @@ class ReportRows {
         if (milestoneForecast.expected() != null || milestoneForecast.why() == null) {
             return milestoneForecast.expected();
         }
-        return text.get(milestoneForecast.why() == ForecastBasis.NO_SESSION ? "report.no-session" : "report.no-date");
+        return text.get(milestoneForecast.why() == Basis.NO_SESSION ? "report.no-session" : "report.no-date");
     }
 
     private List<Object> rating(Health.Rating rating) {

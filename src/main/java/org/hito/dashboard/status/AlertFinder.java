@@ -1,5 +1,7 @@
 package org.hito.dashboard.status;
 
+import org.hito.initiative.schedule.DayRange;
+import org.hito.initiative.schedule.Outlook.MilestoneForecast;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
@@ -44,6 +46,7 @@ final class AlertFinder {
         }
         AlertFinder finder = new AlertFinder(facts, today);
         finder.checkMilestone(facts.initiative());
+Optional.ofNullable(facts.next()).ifPresent(finder::checkForecast);
         if (facts.initiative().status() != InitiativeStatus.ON_HOLD) {
             facts.votes().forEach(finder::checkVote);
         }
@@ -72,6 +75,14 @@ final class AlertFinder {
                     facts.milestonesUrl(),
                     phase.milestone(),
                     phase);
+        }
+    }
+
+    private void checkForecast(MilestoneForecast next) {
+        DayRange forecast = next.forecast();
+        if (forecast != null && next.daysLate() > 0) {
+            add(Signal.MILESTONE_EXPECTED_LATE, (int) next.daysLate(), AlertVisibility.INITIATIVE, facts.url() + "#forecast",
+                    next.milestone().phase(), forecast.earliest(), next.milestone().planned());
         }
     }
 

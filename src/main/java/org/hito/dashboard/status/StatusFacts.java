@@ -1,5 +1,6 @@
 package org.hito.dashboard.status;
 
+import org.hito.initiative.schedule.Outlook.MilestoneForecast;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Objects;
@@ -19,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  * The records that determine the status of one initiative, the same for every reader.
  *
  * @param year null before the initiative operates and after it has closed
+ * @param next the first milestone that is not approved, or null
  */
 record StatusFacts(
         Initiative initiative,
@@ -28,7 +30,7 @@ record StatusFacts(
         List<RunningProject> projects,
         List<OverdueTask> tasks,
         List<Vote> votes,
-        DateMoves.Moves moves) {
+        DateMoves.Moves moves, @Nullable MilestoneForecast next) {
 
     /** @param day of the first lapse or, for an adjourned matter, the last day for taking it up again */
     record Vote(StalledVote matter, LocalDate day) {}

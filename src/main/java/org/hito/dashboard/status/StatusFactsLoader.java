@@ -1,5 +1,9 @@
 package org.hito.dashboard.status;
 
+import org.hito.initiative.InitiativeStatus;
+import java.util.Optional;
+import org.hito.initiative.schedule.Outlook;
+import org.hito.initiative.schedule.Outlooks;
 import static java.util.stream.Collectors.groupingBy;
 
 import java.time.Instant;
@@ -42,6 +46,7 @@ class StatusFactsLoader {
     private final StalledVotes votes;
     private final Escalations escalations;
     private final DateMoves moves;
+    private final Outlooks outlooks;
 
     StatusFactsLoader(
             RunningYears years,
@@ -52,7 +57,7 @@ class StatusFactsLoader {
             CommunityCalendar calendar,
             StalledVotes votes,
             Escalations escalations,
-            DateMoves moves) {
+            DateMoves moves, Outlooks outlooks) {
         this.years = years;
         this.indicators = indicators;
         this.funding = funding;
@@ -62,6 +67,7 @@ class StatusFactsLoader {
         this.votes = votes;
         this.escalations = escalations;
         this.moves = moves;
+        this.outlooks = outlooks;
     }
 
     List<StatusFacts> load(List<Initiative> initiatives) {
@@ -88,6 +94,7 @@ class StatusFactsLoader {
                 .map(this::vote)
                 .collect(groupingBy(it -> it.matter().initiative()));
         Map<UUID, DateMoves.Moves> movesOf = moves.inAll(open);
+Map<UUID, Outlook> outlookOf = outlooks.of(initiatives.stream().filter(it -> it.status() == InitiativeStatus.IN_CREATION).toList());
         return initiatives.stream()
                 .map(it -> new StatusFacts(
                         it,
@@ -97,7 +104,7 @@ class StatusFactsLoader {
                         projectsOf.getOrDefault(it.id(), List.of()),
                         tasksOf.getOrDefault(it.id(), List.of()),
                         votesOf.getOrDefault(it.id(), List.of()),
-                        movesOf.getOrDefault(it.id(), DateMoves.Moves.NONE)))
+                        movesOf.getOrDefault(it.id(), DateMoves.Moves.NONE), Optional.ofNullable(outlookOf.get(it.id())).map(Outlook::next).orElse(null)))
                 .toList();
     }
 

@@ -1,5 +1,9 @@
 package org.hito.dashboard.timeline;
 
+import java.time.Instant;
+import java.util.Optional;
+import org.hito.workflow.teamwork.StepTodos;
+import org.hito.workflow.teamwork.Todo;
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.toSet;
 
@@ -38,7 +42,10 @@ import org.springframework.stereotype.Component;
 @Component
 class PendingWorkFinder {
 
-    private record Found(@Nullable UUID initiative, Set<UUID> people, PendingWorkItem waiting) {}
+    /** The rank of a vote, and of a matter that waits for a council without a task. */
+private static final int WITH_COUNCIL = 1;
+
+private record Found(int rank, @Nullable UUID initiative, Set<UUID> people, PendingWorkItem waiting) {}
 
     private final TaskNames names;
     private final TaskCaptions captions;
@@ -48,6 +55,7 @@ class PendingWorkFinder {
     private final People people;
     private final CommunityCalendar calendar;
     private final OpenStepLabels labels;
+    private final StepTodos todos;
 
     PendingWorkFinder(
             TaskNames names,
@@ -57,7 +65,7 @@ class PendingWorkFinder {
             ItemTitles titles,
             People people,
             CommunityCalendar calendar,
-            OpenStepLabels labels) {
+            OpenStepLabels labels, StepTodos todos) {
         this.names = names;
         this.captions = captions;
         this.taskAssigneeFinder = taskAssigneeFinder;
@@ -66,15 +74,7 @@ class PendingWorkFinder {
         this.people = people;
         this.calendar = calendar;
         this.labels = labels;
-    }
-
-    /**
-     * @param longest the listed items, oldest first
-     * @param count the number of all items, including those not listed
-     */
-    record PendingSummary(List<PendingWorkItem> longest, int count) {
-
-        static final PendingSummary NONE = new PendingSummary(List.of(), 0);
+        this.todos = todos;
     }
 
     /**
@@ -82,11 +82,11 @@ class PendingWorkFinder {
      *
      * @param open the tasks that the user may see
      * @param initiatives those whose work in progress the user may see
-     * @param most the maximum number of items listed per initiative; no details are loaded for the rest
+     * @param most the maximum number of items listed per initiative; no details are loaded for the rest. A single one is what holds up the phase
      */
-    Map<UUID, PendingSummary> of(List<TaskRow> open, Collection<UUID> initiatives, int most) {
+    Map<UUID, List<PendingWorkItem>> of(List<TaskRow> open, Collection<UUID> initiatives, int most) {
         Map<UUID, List<List<TaskRow>>> tasks = groupByRound(open).stream()
-                .sorted(Comparator.comparing(rows -> rows.get(0).created()))
+                .sorted(Comparator.comparing((List<TaskRow> rows) -> most == 1 ? rank(rows.get(0)) : 0).thenComparing(rows -> rows.get(0).created()))
                 .collect(groupingBy(rows -> Objects.requireNonNull(rows.get(0).initiative())));
         List<List<TaskRow>> oldest =
                 tasks.values().stream().flatMap(it -> it.stream().limit(most)).toList();
@@ -94,22 +94,25 @@ class PendingWorkFinder {
                 .toList();
         Map<UUID, PersonView> known =
                 people.all(found.stream().flatMap(it -> it.people().stream()).collect(toSet()));
-        Map<UUID, PendingSummary> waits = new HashMap<>();
+        Map<UUID, List<PendingWorkItem>> waits = new HashMap<>();
         found.stream()
-                .sorted(Comparator.comparing(it -> it.waiting().since()))
+                .sorted(Comparator.comparing((Found it) -> most == 1 ? it.rank() : 0).thenComparing(it -> it.waiting().since()))
                 .collect(groupingBy(it -> Objects.requireNonNull(it.initiative())))
                 .forEach((initiative, its) -> {
-                    int notLookedUp = Math.max(
-                            0, tasks.getOrDefault(initiative, List.of()).size() - most);
                     List<PendingWorkItem> longest = its.stream()
                             .limit(most)
                             .map(it -> it.waiting().who().isEmpty()
                                     ? it.waiting().withAssignees(displayNames(it.people(), known))
                                     : it.waiting())
                             .toList();
-                    waits.put(initiative, new PendingSummary(longest, its.size() + notLookedUp));
+                    waits.put(initiative, longest);
                 });
         return waits;
+    }
+
+    /** The steps of a phase hold an initiative up most, then its council, and then any other work. */
+    private static int rank(TaskRow task) {
+        return task.partOf().startsWith("phase-") ? 0 : task.seat() != null ? WITH_COUNCIL : 2;
     }
 
     /** Groups the ballot tasks of one round into a single item. */
@@ -126,24 +129,20 @@ class PendingWorkFinder {
                 captions.of(together.stream().map(rows -> rows.get(0)).toList());
         Map<String, Set<UUID>> who =
                 taskAssigneeFinder.of(together.stream().flatMap(List::stream).toList());
-        return together.stream()
-                .map(rows -> new Found(
-                        rows.get(0).initiative(),
-                        rows.stream()
-                                .flatMap(it -> who.getOrDefault(it.id(), Set.of()).stream())
-                                .collect(toSet()),
-                        waiting(
-                                rows.get(0),
-                                Objects.requireNonNull(about.get(rows.get(0).id())))))
-                .toList();
-    }
-
-    private PendingWorkItem waiting(TaskRow row, TaskCaption about) {
-        return new PendingWorkItem(
-                label(names.of(row), titles.say(about.textInInitiative())),
-                List.of(),
-                row.created(),
-                row.held() ? null : row.due());
+        List<Todo> assigned = together.isEmpty() ? List.of() : todos.in(together.stream().map(it -> it.get(0).initiative()).collect(toSet()));
+        return together.stream().map(rows -> {
+            TaskRow row = rows.get(0);
+            // An assigned step waits for its writer, and is due on her day.
+            Optional<Todo> todo = assigned.stream()
+                    .filter(it -> !it.done() && it.initiative().equals(row.initiative()) && row.form().equals(it.step()))
+                    .findFirst();
+            Set<UUID> people = todo.map(it -> Set.of(it.assignee())).orElseGet(() -> rows.stream()
+                    .flatMap(it -> who.getOrDefault(it.id(), Set.of()).stream())
+                    .collect(toSet()));
+            Instant due = todo.map(it -> calendar.endOf(it.due())).orElse(row.due());
+            String what = label(names.of(row), titles.say(Objects.requireNonNull(about.get(row.id())).textInInitiative()));
+            return new Found(rank(row), row.initiative(), people, new PendingWorkItem(what, List.of(), row.created(), row.held() ? null : due));
+        }).toList();
     }
 
     private static String label(String name, String about) {
@@ -154,8 +153,7 @@ class PendingWorkFinder {
         Map<OpenItemFinder.OpenItem, Escalation> first = new LinkedHashMap<>();
         escalations.in(initiatives).forEach(it -> first.putIfAbsent(it.left(), it));
         return first.values().stream()
-                .map(it -> new Found(
-                        it.left().initiative(),
+                .map(it -> new Found(WITH_COUNCIL, it.left().initiative(),
                         it.people(),
                         new PendingWorkItem(
                                 label(

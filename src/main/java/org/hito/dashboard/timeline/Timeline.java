@@ -1,5 +1,7 @@
 package org.hito.dashboard.timeline;
 
+import org.hito.initiative.schedule.Outlook;
+import org.hito.initiative.schedule.Outlooks;
 import static java.util.stream.Collectors.toMap;
 import static java.util.stream.Collectors.toSet;
 
@@ -19,8 +21,8 @@ import org.hito.council.round.RoundList.Open;
 import org.hito.dashboard.DelayCalculator;
 import org.hito.dashboard.status.Health;
 import org.hito.dashboard.status.InitiativeHealth;
-import org.hito.dashboard.timeline.MilestoneForecaster.MilestoneForecast;
-import org.hito.dashboard.timeline.PendingWorkFinder.PendingSummary;
+
+
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
 import org.hito.identity.Role;
@@ -45,15 +47,14 @@ public class Timeline {
      *
      * @param lateBy working days since the planned end of the current phase; 0 if it is not late or is on hold
      * @param waiting the pending work, oldest first
-     * @param waits the number of all pending items, including those not listed
+     
      * @param council the deciding council; null if the initiative is closed or has none
      */
     public record Line(
             Row initiative,
             int lateBy,
-            List<MilestoneForecast> stations,
-            List<PendingWorkItem> waiting,
-            int waits,
+            Outlook outlook, List<PendingWorkItem> waiting,
+            
             Health health,
             @Nullable Council council) {
 
@@ -62,7 +63,7 @@ public class Timeline {
         }
 
         public Line with(Health other) {
-            return new Line(initiative, lateBy, stations, waiting, waits, other, council);
+            return new Line(initiative, lateBy, outlook, waiting, other, council);
         }
     }
 
@@ -70,7 +71,7 @@ public class Timeline {
     public record Council(UUID id, String name, @Nullable Next next) {}
 
     private final InitiativeList initiatives;
-    private final MilestoneForecastLoader milestoneForecastLoader;
+    private final Outlooks outlooks;
     private final PendingWorkFinder pendingWorkFinder;
     private final InitiativeHealth health;
     private final TaskOperations tasks;
@@ -84,8 +85,7 @@ public class Timeline {
 
     Timeline(
             InitiativeList initiatives,
-            MilestoneForecastLoader milestoneForecastLoader,
-            PendingWorkFinder pendingWorkFinder,
+            Outlooks outlooks, PendingWorkFinder pendingWorkFinder,
             InitiativeHealth health,
             TaskOperations tasks,
             RoundList rounds,
@@ -96,7 +96,7 @@ public class Timeline {
             People people,
             DelayCalculator delayCalculator) {
         this.initiatives = initiatives;
-        this.milestoneForecastLoader = milestoneForecastLoader;
+        this.outlooks = outlooks;
         this.pendingWorkFinder = pendingWorkFinder;
         this.health = health;
         this.tasks = tasks;
@@ -115,7 +115,7 @@ public class Timeline {
         return page(filter, after, limit, Integer.MAX_VALUE);
     }
 
-    /** @param maxPendingItems the maximum number of pending items listed per initiative */
+    /** @param maxPendingItems the maximum number of pending items listed per initiative. If it is one, that item is what holds up the phase */
     @Transactional(readOnly = true)
     public PageOf<Line> page(InitiativeList.Filter filter, @Nullable String after, int limit, int maxPendingItems) {
         return initiatives
@@ -138,7 +138,7 @@ public class Timeline {
         List<Open> votes = rounds.openIn(ids);
         Set<String> itemsInVote = votes.stream().map(it -> it.item().toString()).collect(toSet());
         List<TaskRow> open = tasks.openIn(ids);
-        Map<UUID, PendingSummary> waiting = pendingWorkFinder.of(
+        Map<UUID, List<PendingWorkItem>> waiting = pendingWorkFinder.of(
                 open.stream()
                         .filter(it -> atWork.contains(it.initiative()) || itemsInVote.contains(it.businessKey()))
                         .toList(),
@@ -146,21 +146,14 @@ public class Timeline {
                 maxPendingItems);
         Map<UUID, Health> healthOf = health.of(ids);
         Map<UUID, Council> councils = councils(rows);
-        Map<UUID, Next> next = new HashMap<>();
-        councils.forEach((id, council) -> {
-            if (council.next() != null) {
-                next.put(id, council.next());
-            }
-        });
-        Map<UUID, List<MilestoneForecast>> stations = milestoneForecastLoader.of(rows, open, votes, next);
-        return rows.stream()
+        Map<UUID, Outlook> outlookOf = outlooks.of(initiativeRegister.all(ids));
+return rows.stream()
                 .filter(it -> healthOf.containsKey(it.id()))
                 .map(it -> new Line(
                         it,
                         delayCalculator.of(it),
-                        stations.getOrDefault(it.id(), List.of()),
-                        waiting.getOrDefault(it.id(), PendingSummary.NONE).longest(),
-                        waiting.getOrDefault(it.id(), PendingSummary.NONE).count(),
+                        Objects.requireNonNull(outlookOf.get(it.id())),
+                        waiting.getOrDefault(it.id(), List.of()),
                         Objects.requireNonNull(healthOf.get(it.id())),
                         councils.get(it.id())))
                 .toList();

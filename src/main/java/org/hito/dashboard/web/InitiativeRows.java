@@ -1,12 +1,16 @@
 package org.hito.dashboard.web;
 
+import org.hito.initiative.Initiatives;
+import java.time.LocalDate;
+import org.hito.initiative.schedule.Outlook;
+import org.hito.initiative.schedule.Outlooks;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.hito.creation.progress.StepCount;
-import org.hito.creation.progress.StepCounts;
+
 import org.hito.dashboard.DelayCalculator;
 import org.hito.dashboard.status.Health;
 import org.hito.dashboard.status.InitiativeHealth;
@@ -24,21 +28,26 @@ class InitiativeRows {
     /**
      * @param phases null if the reader may see only the name; so is {@code health}
      * @param lateBy working days
-     * @param steps null if no phase is running, or if the page does not count them
+     * @param outlook null if the reader may see only the name, or if the page shows no dates
      */
     record Line(
             InitiativeList.Row row,
             @Nullable PhaseProgressLine phases,
             @Nullable Health health,
             int lateBy,
-            @Nullable StepCount steps) {
+            @Nullable Outlook outlook) {
 
         static Line unrated(InitiativeList.Row row) {
             return new Line(row, null, null, 0, null);
         }
 
-        Line withSteps(@Nullable StepCount count) {
-            return new Line(row, phases, health, lateBy, count);
+        Line with(@Nullable Outlook dates) { return new Line(row, phases, health, lateBy, dates);
+        }
+
+        /** The day of the launch, or else the middle of its forecast. */
+        @Nullable LocalDate launch() {
+            Outlook.Launch launch = outlook == null ? null : outlook.launch();
+            return launch == null ? null : launch.forecast() == null ? launch.held() : launch.forecast().middle();
         }
 
         public Level level() {
@@ -60,14 +69,16 @@ class InitiativeRows {
     private final InitiativeHealth health;
     private final InitiativeFrames frames;
     private final DelayCalculator delayCalculator;
-    private final StepCounts stepCounts;
+    private final Initiatives initiatives;
+private final Outlooks outlooks;
 
     InitiativeRows(
-            InitiativeHealth health, InitiativeFrames frames, DelayCalculator delayCalculator, StepCounts stepCounts) {
+            InitiativeHealth health, InitiativeFrames frames, DelayCalculator delayCalculator, Initiatives initiatives, Outlooks outlooks) {
         this.health = health;
         this.frames = frames;
         this.delayCalculator = delayCalculator;
-        this.stepCounts = stepCounts;
+        this.initiatives = initiatives;
+this.outlooks = outlooks;
     }
 
     List<Line> of(List<InitiativeList.Row> rows) {
@@ -80,11 +91,11 @@ class InitiativeRows {
                 .toList();
     }
 
-    /** Also counts the steps of the running phases. */
-    List<Line> withSteps(List<InitiativeList.Row> rows) {
-        Map<UUID, StepCount> counts = stepCounts.of(readable(rows));
+    /** Also has the steps and the expected dates. */
+List<Line> withOutlook(List<InitiativeList.Row> rows) {
+        Map<UUID, Outlook> dates = outlooks.of(initiatives.all(readable(rows)));
         return of(rows).stream()
-                .map(it -> it.withSteps(counts.get(it.row().id())))
+                .map(it -> it.with(dates.get(it.row().id())))
                 .toList();
     }
 

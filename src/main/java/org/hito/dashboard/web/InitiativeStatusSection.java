@@ -1,5 +1,6 @@
 package org.hito.dashboard.web;
 
+import org.hito.initiative.schedule.Outlooks;
 import java.util.List;
 import org.hito.dashboard.OperatingSummary;
 import org.hito.dashboard.status.Health;
@@ -26,6 +27,7 @@ class InitiativeStatusSection {
     public record NextAction(YearAction action, List<DateMove> moves, Level level) {}
 
     private final InitiativeHealth health;
+    private final Outlooks outlooks;
     private final OperatingSummary operating;
     private final DateFormatter dateFormatter;
     private final FundingPeriods periods;
@@ -33,13 +35,14 @@ class InitiativeStatusSection {
     private final StatusMarks marks;
 
     InitiativeStatusSection(
-            InitiativeHealth health,
+            InitiativeHealth health, Outlooks outlooks,
             OperatingSummary operating,
             DateFormatter dateFormatter,
             FundingPeriods periods,
             DateMoves dateMoves,
             StatusMarks marks) {
         this.health = health;
+        this.outlooks = outlooks;
         this.operating = operating;
         this.dateFormatter = dateFormatter;
         this.periods = periods;
@@ -50,6 +53,7 @@ class InitiativeStatusSection {
     void addTo(Model model, Initiative initiative) {
         Health status = health.of(initiative.id());
         model.addAttribute("health", status);
+model.addAttribute("outlook", outlooks.of(initiative));
         model.addAttribute("today", dateFormatter.today());
         var operation = operating.of(initiative);
         model.addAttribute("operating", operation.orElse(null));

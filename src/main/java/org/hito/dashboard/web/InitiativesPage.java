@@ -61,7 +61,7 @@ class InitiativesPage {
                         (after, limit) -> initiatives.page(filter, after, limit).map(Line::unrated))
                 .completing(
                         "status",
-                        lines -> rows.withSteps(lines.stream().map(Line::row).toList()));
+                        lines -> rows.withOutlook(lines.stream().map(Line::row).toList()));
     }
 
     /** A value that the reader may not see is absent, so the order does not reveal it either. */
@@ -79,7 +79,8 @@ class InitiativesPage {
         Column<Line> phase = list.label(
                         "phase", Phase.class, it -> it.row().whole() ? it.row().phase() : null)
                 .drawnBy("dashboard/initiatives :: phase");
-        Column<Line> director = list.text(
+        Column<Line> launch = list.date("launch", Line::launch).heading("forecast.launch").drawnBy("dashboard/initiatives :: launch");
+Column<Line> director = list.text(
                         "director",
                         it -> it.row().whole() ? it.row().leader() : null,
                         InitiativeList.DirectorNames::director)
@@ -93,7 +94,7 @@ class InitiativesPage {
                         it -> it.reasons().stream().map(Health.Reason::text).toList())
                 .exportOnly();
         if (namesOnly) {
-            List.of(stage, phase, status).forEach(Column::exportOnly);
+            List.of(stage, phase, launch, status).forEach(Column::exportOnly);
             director.unsorted();
         }
     }

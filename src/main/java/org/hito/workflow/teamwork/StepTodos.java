@@ -44,8 +44,13 @@ public class StepTodos implements StepOwners {
 
     /** By the form of their step. */
     public Map<String, Todo> in(UUID initiative) {
-        return table.ofSteps(initiative).stream()
+        return in(List.of(initiative)).stream()
                 .collect(Collectors.toMap(it -> Objects.requireNonNull(it.step()), it -> it));
+    }
+
+    /** The open and completed to-dos of the steps of several initiatives. */
+    public List<Todo> in(Collection<UUID> initiatives) {
+        return table.ofSteps(initiatives);
     }
 
     /** The current user's open to-dos of steps, and those of their colleagues in these initiatives, by due date. */

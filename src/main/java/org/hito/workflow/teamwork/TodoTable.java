@@ -109,9 +109,7 @@ class TodoTable {
                 id);
     }
 
-    List<Todo> ofSteps(UUID initiative) {
-        return jdbc.sql(ALL + "WHERE t.initiative = ? AND t.step IS NOT NULL")
-                .param(initiative)
+    List<Todo> ofSteps(Collection<UUID> initiatives) { return jdbc.sql(ALL + "WHERE t.initiative = ANY (?) AND t.step IS NOT NULL").param(initiatives.toArray(UUID[]::new))
                 .query(ROW)
                 .list();
     }

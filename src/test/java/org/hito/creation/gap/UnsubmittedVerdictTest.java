@@ -152,10 +152,7 @@ class UnsubmittedVerdictTest {
         views.put(
                 "forecast",
                 String.valueOf(creation.as(reader, () -> timeline.of(List.of(stage.initiative())))
-                        .get(0)
-                        .stations()
-                        .get(0)
-                        .left()));
+                        .get(0).outlook().pace()));
         views.put("timeline", masked(stage, line.toString()));
         return views;
     }

@@ -1,5 +1,8 @@
 package org.hito.creation.phase.web;
 
+import org.hito.initiative.schedule.DayRange;
+import org.hito.initiative.schedule.Outlook.Launch;
+import org.hito.initiative.schedule.Outlook;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.List;
@@ -38,7 +41,7 @@ public record InitiativeJson(
         @Nullable Boolean demo,
         @Nullable Boolean annulled,
         @Nullable Boolean trial,
-        List<MemberJson> team) {
+        List<MemberJson> team, Outlook.@Nullable Launch launch) {
 
     /**
      * @param round counts submissions, not lapses
@@ -48,6 +51,7 @@ public record InitiativeJson(
      *     import
      * @param broughtIn whether it was decided before the initiative was imported
      * @param undocumented whether it has no record of its own. Its dates are then null
+     * @param forecast null if it is approved or cannot be forecast
      */
     record MilestoneJson(
             Phase phase,
@@ -59,7 +63,7 @@ public record InitiativeJson(
             int replanned,
             @Nullable Boolean inTime,
             boolean broughtIn,
-            boolean undocumented) {}
+            boolean undocumented, @Nullable DayRange forecast) {}
 
     record MemberJson(String role, String username, String displayName) {}
 }

@@ -1,5 +1,10 @@
 package org.hito.creation.phase.web;
 
+import org.hito.initiative.schedule.DayRange;
+import org.jspecify.annotations.Nullable;
+import java.util.Objects;
+import org.hito.initiative.schedule.Outlook;
+import org.hito.initiative.schedule.Outlooks;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -35,6 +40,7 @@ public class InitiativeViews implements ApiView<Initiative, InitiativeJson> {
     private final Team team;
     private final People people;
     private final PlanChanges plan;
+    private final Outlooks outlooks;
     private final CommunityCalendar calendar;
     private final AsOfReader asOfReader;
 
@@ -43,7 +49,7 @@ public class InitiativeViews implements ApiView<Initiative, InitiativeJson> {
             InitiativeAccess access,
             Team team,
             People people,
-            PlanChanges plan,
+            PlanChanges plan, Outlooks outlooks,
             CommunityCalendar calendar,
             AsOfReader asOfReader) {
         this.initiatives = initiatives;
@@ -51,6 +57,7 @@ public class InitiativeViews implements ApiView<Initiative, InitiativeJson> {
         this.team = team;
         this.people = people;
         this.plan = plan;
+        this.outlooks = outlooks;
         this.calendar = calendar;
         this.asOfReader = asOfReader;
     }
@@ -72,19 +79,20 @@ public class InitiativeViews implements ApiView<Initiative, InitiativeJson> {
         Map<UUID, Initiative> found =
                 initiatives.all(ids).stream().collect(Collectors.toMap(Initiative::id, Function.identity()));
         Map<UUID, List<PlanChange>> changes = plan.of(ids);
+Map<UUID, Outlook> expected = outlooks.of(List.copyOf(found.values()));
         return ids.stream()
                 .map(found::get)
-                .map(it -> of(it, changes.getOrDefault(it.id(), List.of())))
+                .map(it -> of(it, changes.getOrDefault(it.id(), List.of()), Objects.requireNonNull(expected.get(it.id()))))
                 .toList();
     }
 
     @Override
     public InitiativeJson view(Initiative initiative) {
-        return of(initiative, plan.of(List.of(initiative.id())).getOrDefault(initiative.id(), List.of()));
+        return of(initiative, plan.of(List.of(initiative.id())).getOrDefault(initiative.id(), List.of()), outlooks.of(initiative));
     }
 
-    private InitiativeJson of(Initiative initiative, List<PlanChange> changes) {
-        return access.sight(initiative) == Sight.NAME ? nameOnlyView(initiative) : fullView(initiative, changes);
+    private InitiativeJson of(Initiative initiative, List<PlanChange> changes, Outlook outlook) {
+        return access.sight(initiative) == Sight.NAME ? nameOnlyView(initiative) : fullView(initiative, changes, outlook);
     }
 
     private static InitiativeJson nameOnlyView(Initiative initiative) {
@@ -108,11 +116,9 @@ public class InitiativeViews implements ApiView<Initiative, InitiativeJson> {
                 null,
                 null,
                 null,
-                null,
-                List.of());
-    }
+                null, List.of(), null); }
 
-    private InitiativeJson fullView(Initiative initiative, List<PlanChange> changes) {
+    private InitiativeJson fullView(Initiative initiative, List<PlanChange> changes, Outlook outlook) {
         List<Team.Member> members = team.of(initiative.id());
         Map<UUID, PersonView> names =
                 people.all(members.stream().map(Team.Member::person).collect(Collectors.toSet()));
@@ -125,9 +131,7 @@ public class InitiativeViews implements ApiView<Initiative, InitiativeJson> {
                 initiative.phase(),
                 director.map(PersonView::username).orElse(null),
                 initiative.milestones().stream()
-                        .map(it -> milestone(
-                                it,
-                                changes.stream()
+                        .map(it -> milestone(it, outlook.of(it.phase()).forecast(), changes.stream()
                                         .filter(change -> change.phase() == it.phase())
                                         .toList()))
                         .toList(),
@@ -148,14 +152,12 @@ public class InitiativeViews implements ApiView<Initiative, InitiativeJson> {
                         .flatMap(it -> Optional.ofNullable(names.get(it.person()))
                                 .map(person ->
                                         new MemberJson(it.role().name(), person.username(), person.displayName()))
-                                .stream())
-                        .toList());
-    }
+                                .stream()).toList(), outlook.launch()); }
 
-    private MilestoneJson milestone(Milestone milestone, List<PlanChange> its) {
+    private MilestoneJson milestone(Milestone milestone, @Nullable DayRange forecast, List<PlanChange> its) {
         if (milestone.undocumented()) {
             return new MilestoneJson(
-                    milestone.phase(), milestone.status(), milestone.round(), null, null, null, 0, null, true, true);
+                    milestone.phase(), milestone.status(), milestone.round(), null, null, null, 0, null, true, true, null);
         }
         Instant decided = milestone.decided();
         return new MilestoneJson(
@@ -169,7 +171,6 @@ public class InitiativeViews implements ApiView<Initiative, InitiativeJson> {
                 decided == null || milestone.broughtIn() || !milestone.status().approved()
                         ? null
                         : !calendar.dayOf(decided).isAfter(milestone.planned()),
-                milestone.broughtIn(),
-                false);
+                milestone.broughtIn(), false, forecast);
     }
 }

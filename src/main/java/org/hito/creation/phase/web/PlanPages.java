@@ -1,5 +1,9 @@
 package org.hito.creation.phase.web;
 
+import org.hito.initiative.schedule.LaunchDates;
+import org.hito.initiative.schedule.Outlook;
+import org.hito.initiative.schedule.Outlooks;
+import org.hito.creation.phase.PlanLaunch;
 import jakarta.servlet.http.HttpServletResponse;
 import java.time.LocalDate;
 import java.util.Comparator;
@@ -19,7 +23,7 @@ import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.InitiativeStatus;
 import org.hito.initiative.Phase;
 import org.hito.initiative.page.InitiativeFrames;
-import org.hito.initiative.schedule.ExpectedMilestoneDate;
+
 import org.hito.initiative.schedule.MilestonePlan;
 import org.hito.initiative.schedule.MilestonePlanHistory;
 import org.hito.initiative.schedule.PostponementBreakdown;
@@ -48,7 +52,8 @@ class PlanPages {
     private final InitiativeAccess access;
     private final InitiativeFrames frames;
     private final MilestonePlanHistory plan;
-    private final ExpectedMilestoneDate expected;
+    private final Outlooks outlooks;
+private final LaunchDates launches;
     private final CommunityCalendar calendar;
     private final WorkingDays days;
     private final Commands commands;
@@ -58,15 +63,15 @@ class PlanPages {
             InitiativeAccess access,
             InitiativeFrames frames,
             MilestonePlanHistory plan,
-            ExpectedMilestoneDate expected,
-            CommunityCalendar calendar,
+            Outlooks outlooks, LaunchDates launches, CommunityCalendar calendar,
             WorkingDays days,
             Commands commands,
             ReplanMilestone replan) {
         this.access = access;
         this.frames = frames;
         this.plan = plan;
-        this.expected = expected;
+        this.outlooks = outlooks;
+this.launches = launches;
         this.calendar = calendar;
         this.days = days;
         this.commands = commands;
@@ -108,7 +113,8 @@ class PlanPages {
 
     /** The planned date, or the currently expected one if that is later; never a past date. */
     private LocalDate from(Initiative initiative, LocalDate planned) {
-        return Stream.of(planned, calendar.today(), expected.of(initiative).orElse(planned))
+        Optional<LocalDate> expected = Optional.ofNullable(outlooks.of(initiative).next()).map(Outlook.MilestoneForecast::expected);
+return Stream.of(planned, calendar.today(), expected.orElse(planned))
                 .max(Comparator.naturalOrder())
                 .orElse(planned);
     }
@@ -181,6 +187,7 @@ class PlanPages {
                                 .filter(it -> it.reached() == null)
                                 .toList());
         model.addAttribute("sent", sent);
+model.addAttribute("launch", commands.permits(PlanLaunch.class, initiative) ? launches.of(id) : null);
         model.addAttribute("saved", replan.fields(initiative, Target.NONE));
         model.addAttribute("running", openPhase(initiative));
         model.addAttribute("today", calendar.today());

@@ -1,5 +1,7 @@
 package org.hito.dashboard.timeline.web;
 
+import org.hito.initiative.schedule.DayRange;
+import org.hito.initiative.schedule.Outlook;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.media.Schema;
 import java.time.Instant;
@@ -8,7 +10,7 @@ import java.util.List;
 import java.util.UUID;
 import org.hito.dashboard.MilestoneSlippage;
 import org.hito.dashboard.status.Health;
-import org.hito.dashboard.timeline.MilestoneForecaster.MilestoneForecast;
+import org.hito.initiative.schedule.Outlook.MilestoneForecast;
 import org.hito.dashboard.timeline.Timeline;
 import org.hito.dashboard.timeline.Timeline.Line;
 import org.hito.initiative.InitiativeStatus;
@@ -31,7 +33,7 @@ class PortfolioApi {
     record NamedJson(UUID id, String name) {}
 
     /**
-     * @param expected null if the milestone is reached or cannot be forecast
+     * @param expected the middle of {@code forecast}. Both are null if the milestone is reached or cannot be forecast
      * @param decided null until a council has approved it
      * @param firstPlanned the date in the original plan
      * @param movedBy working days from the original to the current planned date; negative if it was brought forward
@@ -47,7 +49,7 @@ class PortfolioApi {
             @Nullable LocalDate firstPlanned,
             int movedBy,
             boolean broughtIn,
-            boolean undocumented) {}
+            boolean undocumented, @Nullable DayRange forecast) {}
 
     /**
      * @param who the names of those who can do it
@@ -74,8 +76,7 @@ class PortfolioApi {
             int lateBy,
             List<MilestoneForecastJson> milestones,
             List<PendingWorkJson> waitingFor,
-            @Nullable CouncilJson council,
-            Health health) {}
+            @Nullable CouncilJson council, Health health, Outlook.Launch launch) {}
 
     private final Timeline timeline;
     private final MilestoneSlippage milestoneSlippage;
@@ -110,7 +111,7 @@ class PortfolioApi {
                 line.initiative().status(),
                 line.initiative().phase(),
                 line.lateBy(),
-                line.stations().stream()
+                line.outlook().milestones().stream()
                         .map(it -> forecastJson(
                                 it,
                                 milestoneSlippage.of(
@@ -120,12 +121,12 @@ class PortfolioApi {
                         .map(it -> new PendingWorkJson(it.what(), it.who(), it.since(), it.due()))
                         .toList(),
                 council(line.council()),
-                line.health());
+                line.health(), line.outlook().launch());
     }
 
     private static MilestoneForecastJson forecastJson(MilestoneForecast it, Move move) {
         if (it.milestone().undocumented()) {
-            return new MilestoneForecastJson(it.milestone().phase(), null, null, null, null, 0, true, true);
+            return new MilestoneForecastJson(it.milestone().phase(), null, null, null, null, 0, true, true, null);
         }
         return new MilestoneForecastJson(
                 it.milestone().phase(),
@@ -134,8 +135,7 @@ class PortfolioApi {
                 it.reached() == null ? null : it.milestone().decided(),
                 move.from(),
                 move.workingDays(),
-                it.milestone().broughtIn(),
-                false);
+                it.milestone().broughtIn(), false, it.forecast());
     }
 
     private static @Nullable CouncilJson council(Timeline.@Nullable Council it) {

@@ -1,12 +1,13 @@
 package org.hito.dashboard.timeline.web;
 
+import org.hito.initiative.schedule.DayRange;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
-import org.hito.dashboard.timeline.MilestoneForecaster.MilestoneForecast;
+import org.hito.initiative.schedule.Outlook.MilestoneForecast;
 import org.hito.dashboard.timeline.Timeline.Line;
 import org.hito.initiative.InitiativeStatus;
 import org.hito.initiative.Phase;
@@ -19,9 +20,11 @@ import org.jspecify.annotations.Nullable;
  * @param line the initiative's data
  * @param legs its phases
  * @param operating the span from the launch to today, or null if it is not operating
+ * @param launchRange when the launch is expected, or null
+ * @param launch the position of the day on which it took place, or else of the middle of that range
  */
 public record TimelineBar(
-        Line line, List<Leg> legs, @Nullable Stretch operating) {
+        Line line, List<Leg> legs, @Nullable Stretch operating, @Nullable Stretch launchRange, @Nullable String launch) {
 
     public record Stretch(String from, String width) {}
 
@@ -45,20 +48,12 @@ public record TimelineBar(
         return legs.stream().map(Leg::planned).filter(Objects::nonNull).toList();
     }
 
-    /** Returns the forecast for the current phase, or null if no phase is running. */
-    public @Nullable MilestoneForecast ahead() {
-        return line.stations().stream()
-                .filter(it -> it.milestone().phase() == line.initiative().phase())
-                .findFirst()
-                .orElse(null);
-    }
-
     /** Returns all dates that the chart must cover. */
     static Collection<LocalDate> days(List<Line> lines, CommunityCalendar calendar) {
         return lines.stream()
                 .flatMap(line -> Stream.concat(
-                        Stream.of(calendar.dayOf(line.initiative().registeredAt())),
-                        line.stations().stream()
+                        Stream.concat(Stream.of(calendar.dayOf(line.initiative().registeredAt())), Stream.ofNullable(line.outlook().launch().forecast()).map(DayRange::latest)),
+                        line.outlook().milestones().stream()
                                 .flatMap(it -> Stream.of(it.milestone().planned(), end(it)))
                                 .filter(Objects::nonNull)))
                 .toList();
@@ -68,9 +63,9 @@ public record TimelineBar(
         List<Leg> legs = new ArrayList<>();
         InitiativeStatus status = line.initiative().status();
         LocalDate from = begins(line, calendar);
-        for (MilestoneForecast it : line.stations()) {
+        for (MilestoneForecast it : line.outlook().milestones()) {
             Phase phase = it.milestone().phase();
-            boolean running = phase == line.initiative().phase();
+            boolean running = phase == line.initiative().phase() && it.reached() == null;
             LocalDate end = end(it);
             // a phase without an end date is drawn only as far as it has progressed
             LocalDate to = later(from, end != null ? end : running ? calendar.today() : from);
@@ -86,14 +81,17 @@ public record TimelineBar(
             from = to;
         }
         boolean operates = status == InitiativeStatus.OPERATING && from.isBefore(calendar.today());
-        return new TimelineBar(
-                line, legs, operates ? new Stretch(axis.at(from), axis.width(from, calendar.today())) : null);
+        DayRange range = line.outlook().launch().forecast();
+LocalDate launch = range == null ? line.outlook().launch().held() : range.middle();
+return new TimelineBar(line, legs, operates ? new Stretch(axis.at(from), axis.width(from, calendar.today())) : null,
+  range == null ? null : new Stretch(axis.at(range.earliest()), axis.width(range.earliest(), range.latest())),
+  launch == null ? null : axis.at(launch));
     }
 
     /** Returns the registration date, or the date of the first milestone if that is earlier. */
     private static LocalDate begins(Line line, CommunityCalendar calendar) {
         LocalDate registered = calendar.dayOf(line.initiative().registeredAt());
-        LocalDate first = line.stations().get(0).reached();
+        LocalDate first = line.outlook().milestones().get(0).reached();
         return first == null || registered.isBefore(first) ? registered : first;
     }
 

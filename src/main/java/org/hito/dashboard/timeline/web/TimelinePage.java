@@ -25,11 +25,9 @@ class TimelinePage {
     /** The number of table rows that are not collapsed. */
     private static final int OPEN = 12;
 
-    /** The number of pending items listed per row. The rest are only counted. */
-    private static final int WAITING = 3;
+    
 
-    private static final Comparator<Line> LATEST_FIRST = Comparator.comparingInt(Line::lateBy)
-            .reversed()
+    private static final Comparator<Line> LATEST_FIRST = Comparator.comparingInt(Line::lateBy).thenComparingLong(it -> it.outlook().launch().daysLate()).reversed()
             .thenComparing(it -> it.initiative().name());
 
     private final Timeline timeline;
@@ -46,7 +44,7 @@ class TimelinePage {
     String cockpit(
             InitiativeFilterParams filterParams, @RequestParam(required = false) @Nullable String after, Model model) {
         Filter filter = filterParams.toFilter();
-        PageOf<Line> page = timeline.page(filter, after, PageLimit.DEFAULT, WAITING);
+        PageOf<Line> page = timeline.page(filter, after, PageLimit.DEFAULT, 1);
         List<Line> lines = page.items().stream().sorted(LATEST_FIRST).toList();
         TimeAxis axis = new TimeAxis(TimelineBar.days(lines, calendar), calendar.today());
         RecordList<Line> list = lists.of("initiatives", lines).withoutExport();

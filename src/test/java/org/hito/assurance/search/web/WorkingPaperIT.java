@@ -50,7 +50,7 @@ class WorkingPaperIT {
             assertThat(texts(paper, "Conclusión")).containsOnly("");
             assertThat(texts(paper, subject.equals("expenses") ? "Registrado por" : "Decidió"))
                     .doesNotContain("");
-            assertThat(cells(paper, subject.equals("expenses") ? "Ejecutado (COP)" : "Liberado (COP)"))
+            assertThat(cells(paper, subject.equals("expenses") ? "Ejecutado (COP)" : "Autorizado (COP)"))
                     .anyMatch(it -> it.getCellType() == CellType.NUMERIC);
             String first = link(paper);
             assertThat(first).startsWith("http://");
