@@ -4,3 +4,6 @@ CREATE TABLE initiative_launch_plan (
   planned    date
 );
 SELECT keep_past('initiative_launch_plan');
+
+SELECT publish_view('initiative', 'id, reference, name, status, held_until, phase, body, director, demo, registered_at, closed_at, '
+  || 'advisory_body, search_text, stand_in, stand_in_until, exclusion, launched_on');

@@ -228,7 +228,8 @@ class TimelineTest extends ProjectJourney {
                         .body()
                         .path("items")
                         .valueStream()
-                        .filter(it -> it.path("id").asString().startsWith("milestone-" + initiative))
+                        .filter(it -> it.path("path").asString().endsWith(initiative))
+.filter(it -> it.path("kind").asString().equals("MILESTONE"))
                         .map(it -> it.path("day").asString()))
                 .containsExactlyElementsOf(told);
         assertThat(milestones(reference).findValuesAsString("firstPlanned"))

@@ -95,12 +95,12 @@ class MilestoneCalendarItems {
     }
 
     private Stream<CalendarItem> launches(CalendarQuery days) {
-        String launch = texts.getMessage("forecast.launch", null, LocaleContextHolder.getLocale());
+        
         return days.bind(access.bind(jdbc.sql(LAUNCHES)), calendar)
                 .param("zone", calendar.zone().getId())
                 .query(Rows.of(LaunchDay.class))
                 .list().stream()
-                .map(it -> new CalendarItem(Kind.MILESTONE, "launch-" + it.initiative(), it.day(), null, null, launch + ": " + it.name(),
+                .map(it -> new CalendarItem(Kind.LAUNCH, "launch-" + it.initiative(), it.day(), null, null, it.name(),
                         "/initiatives/" + it.initiative(), it.held(), null, it.onHold()));
     }
 

@@ -106,7 +106,7 @@ team = new StepsClient(api, stage);
         assertThat(day(timeline().at("/waitingFor/0/due"))).isEqualTo(target);
         assertThat(text("/cockpit?q=" + reference())).contains("hasta el " + dates.day(target));
         assertThat(team.phase(Phase.MOBILISATION).at("/steps/0/target").asString()).isEqualTo(target.toString());
-        api.call(200, colleague, "POST /api/todos/" + api.get(colleague, "/api/todos").at("/items/0/id").asString() + "/complete", null);
+        api.call(200, colleague, "POST /api/todos/" + api.get(colleague, "/api" + team.home() + "/todos").at("/items/0/id").asString() + "/complete", null);
 
         clock.advance(Duration.ofDays(10));
         api.call(200, director, "POST /api" + team.home() + "/hold", Map.of("grounds", "Cambio de gobierno"));
@@ -175,7 +175,7 @@ team = new StepsClient(api, stage);
             assertThat(List.of(list, timeline, overview)).allSatisfy(it -> assertThat(it).contains(steps).contains(said(milestone)));
         }
         LocalDate launch = launchDay();
-        assertThat(api.get(director, "/api/calendar?from=%s&to=%s".formatted(launch, launch)).findValuesAsString("id")).contains("launch-" + stage.initiative());
+        assertThat(api.get(director, "/api/calendar?from=%s&to=%s".formatted(launch, launch)).path("items")).anyMatch(it -> it.path("kind").asString().equals("LAUNCH") && it.path("path").asString().equals(team.home()));
         byte[] report = Answer.bytes(mvc, 200, get("/cockpit/report?q=" + reference()).with(as.visitor(director)));
         assertThat(DownloadedText.of(report).replaceAll("\\s+", " ")).contains(dates.day(middle));
     }

@@ -25,7 +25,7 @@ class CalendarApi {
     private static final int YEARS = 2;
 
     /**
-     * @param kind SESSION, MILESTONE, VOTE, CONDITION, REVIEW, ENCOUNTER, TASK, or the kind of a deadline, such as ACTION, PLEDGE or
+     * @param kind SESSION, MILESTONE, LAUNCH, VOTE, CONDITION, REVIEW, ENCOUNTER, TASK, or the kind of a deadline, such as ACTION, PLEDGE or
      *     PAYMENT; more values may be added
      * @param at the start time or deadline; null for an all-day entry
      * @param path the page that the entry links to
