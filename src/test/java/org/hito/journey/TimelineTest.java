@@ -196,7 +196,7 @@ class TimelineTest extends ProjectJourney {
         String path = "/api/initiatives/" + initiative;
         JsonNode before = client.get("director", path).must(200).body();
         String reference = before.path("reference").asString();
-        LocalDate day = LocalDate.parse(expected(reference).get(0));
+        LocalDate day = LocalDate.parse(before.at("/milestones/0/planned").asString());
         Map<String, Object> delay = Map.of(
                 "phase",
                 "MOBILISATION",
@@ -282,10 +282,6 @@ class TimelineTest extends ProjectJourney {
     private String day(JsonNode waits, String field) {
         return dateFormatter.day(
                 OffsetDateTime.parse(waits.path(field).asString()).toInstant());
-    }
-
-    private List<String> expected(String reference) {
-        return milestones(reference).findValuesAsString("expected");
     }
 
     private JsonNode milestones(String reference) {

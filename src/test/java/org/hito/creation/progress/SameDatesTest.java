@@ -177,7 +177,7 @@ team = new StepsClient(api, stage);
         LocalDate launch = launchDay();
         assertThat(api.get(director, "/api/calendar?from=%s&to=%s".formatted(launch, launch)).path("items")).anyMatch(it -> it.path("kind").asString().equals("LAUNCH") && it.path("path").asString().equals(team.home()));
         byte[] report = Answer.bytes(mvc, 200, get("/cockpit/report?q=" + reference()).with(as.visitor(director)));
-        assertThat(DownloadedText.of(report).replaceAll("\\s+", " ")).contains(dates.day(middle));
+        assertThat(DownloadedText.of(report).replaceAll("[\\s\\h]+", " ")).contains(dates.day(middle));
     }
 
     /** The planned day and the range, as pages write them. */
