@@ -51,6 +51,11 @@ public interface DeadlineSource {
         return false;
     }
 
+    /** Whether the task list shows a row only from {@link Deadlines#DAYS_AHEAD} days before its day. */
+    default boolean waits() {
+        return true;
+    }
+
     /** Binds further parameters. All sources share one statement, so the names must be unique. */
     default StatementSpec bind(StatementSpec statement) {
         return statement;

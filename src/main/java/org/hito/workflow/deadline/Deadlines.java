@@ -25,6 +25,9 @@ import org.springframework.stereotype.Component;
 @Component
 public class Deadlines {
 
+    /** How many days before its day a reminder appears in the task list. */
+    public static final int DAYS_AHEAD = 30;
+
     private static final Rows<Deadline> ROW = Rows.of(Deadline.class);
 
     private static final String ACTIVE =
@@ -53,11 +56,16 @@ public class Deadlines {
 
     private static final String UNTIL = "SELECT * FROM (%s) d WHERE day <= :until";
 
-    /** Null components do not restrict the list. */
+    /**
+     * Null components do not restrict the list.
+     *
+     * @param withWaiting whether it includes the reminders that still {@linkplain DeadlineSource#waits wait}
+     */
     public record Filter(
             @Nullable String kind,
             @Nullable UUID initiative,
-            @Nullable LocalDate until) {}
+            @Nullable LocalDate until,
+            boolean withWaiting) {}
 
     private final List<DeadlineSource> sources;
     private final JdbcClient jdbc;
@@ -98,7 +106,11 @@ public class Deadlines {
         String conditions = (filter.initiative() == null ? "" : " AND d.initiative = :initiative")
                 + (filter.until() == null ? "" : " AND d.day <= :until")
                 + (cursor == null ? "" : " AND (d.day, d.id) > (:afterDay, :afterId)");
-        String sql = union(EARLIEST, chosen, it -> select(it, it.rows(), "true", isPending(it) + conditions));
+        String near = filter.withWaiting() ? "" : " AND d.day <= :today + " + DAYS_AHEAD;
+        String sql = union(
+                EARLIEST,
+                chosen,
+                it -> select(it, it.rows(), "true", isPending(it) + conditions + (it.waits() ? near : "")));
         return bind(withCachedPlan(sql.replace(":most", String.valueOf(limit))), chosen)
                 .param("initiative", filter.initiative())
                 .param("until", filter.until())

@@ -1,6 +1,7 @@
 package org.hito.workflow.tasklist;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
@@ -18,7 +19,7 @@ import org.hito.workflow.teamwork.Todo;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 
-/** Finds the steps that lead the current user's pending work. A step that was given to somebody is due on its target date. */
+/** Finds the steps of phases in the current user's pending work. A step that was given to somebody is due on its target date. */
 @Component
 class OpenStepFinder {
 
@@ -49,7 +50,7 @@ class OpenStepFinder {
         this.models = models;
     }
 
-    /** What the user can complete comes first, then what they should draft, and then the open steps of colleagues. */
+    /** Late steps come first, then what the user can complete, what they should draft, and the open steps of colleagues. */
     OpenSteps find(Function<MyTasks.TaskView, PendingItem> asItem) {
         List<MyTasks.TaskView> open = tasks.ofPhases(MOST_OPEN);
         List<Todo> todos = stepTodos.openWithColleaguesIn(
@@ -82,7 +83,15 @@ class OpenStepFinder {
                 .flatMap(it -> it.stream().sorted(PendingWork.BY_DUE_DATE))
                 .toList();
         items.forEach(it -> ids.add(it.id()));
-        return new OpenSteps(items, ids);
+        List<PendingItem> overdue = items.stream()
+                .filter(it -> it.overdue() && !ofColleagues.contains(it))
+                .sorted(PendingWork.BY_DUE_DATE)
+                .toList();
+        List<PendingItem> current = items.stream()
+                .filter(it -> !overdue.contains(it))
+                .sorted(Comparator.comparing(it -> !it.overdue()))
+                .toList();
+        return new OpenSteps(overdue, current, ids);
     }
 
     private boolean isOwn(Todo todo) {

@@ -3,12 +3,13 @@ package org.hito.workflow.tasklist;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.LocalDate;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
-import java.util.Set;
 import java.util.UUID;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.hito.platform.community.CommunityCalendar;
 import org.hito.platform.problem.BadInput;
@@ -21,7 +22,7 @@ import org.hito.workflow.task.MyTasks;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
-/** Merges the current user's tasks and deadlines by due date. The cursor holds the position in each of the two lists. */
+/** Merges the current user's tasks, deadlines and steps of phases. The cursor holds the position in each of the three lists. */
 @Component
 public class PendingWork {
 
@@ -30,8 +31,12 @@ public class PendingWork {
     static final Comparator<PendingItem> BY_DUE_DATE =
             Comparator.comparing(it -> Objects.requireNonNullElse(it.due(), LocalDate.MAX));
 
+    private static final int TASKS = 0;
+    private static final int DEADLINES = 1;
+    private static final int STEPS = 2;
+
     /** @param position the cursor after this item in its own list */
-    private record Entry(PendingItem item, Cursor position) {}
+    private record Entry(PendingItem item, int list, String position) {}
 
     private final MyTasks tasks;
     private final Deadlines deadlines;
@@ -65,62 +70,67 @@ public class PendingWork {
         return new TaskListFilter(Objects.toString(type, ""), initiative, due, Objects.toString(scope, ""));
     }
 
-    /** The list for people, in which the open steps come first. */
+    /** The list for people. Distant reminders wait, unless the filter asks for their type. */
     public PageOf<PendingItem> page(TaskListFilter filter, OpenSteps steps, @Nullable String after, int limit) {
-        boolean first = after == null || after.isEmpty();
-        int room = first ? Math.max(1, limit - steps.items().size()) : limit;
-        return page(filter, steps.ids(), after, room).with(it -> first ? steps.before(it) : it);
+        return page(filter, steps, !filter.type().isEmpty(), after, limit);
     }
 
+    /** The list for programs: everything, by due date. */
     public PageOf<PendingItem> page(TaskListFilter filter, @Nullable String after, int limit) {
-        return page(filter, Set.of(), after, limit);
+        return page(filter, OpenSteps.NONE, true, after, limit);
     }
 
-    private PageOf<PendingItem> page(TaskListFilter filter, Set<String> without, @Nullable String after, int limit) {
-        int rows = limit + without.size() + 1;
-        Cursor cursor = Objects.requireNonNullElse(Cursor.parse(after, 2), Cursor.of("", ""));
-        String afterTask = cursor.part(0);
-        String afterDeadline = cursor.part(1);
-        List<Entry> merged = byDueDate(tasks(filter, afterTask, rows), deadlines(filter, afterDeadline, rows))
-                .filter(it -> !without.contains(it.item().id()))
+    private PageOf<PendingItem> page(
+            TaskListFilter filter, OpenSteps steps, boolean withWaiting, @Nullable String after, int limit) {
+        int rows = limit + steps.ids().size() + 1;
+        Cursor cursor = Objects.requireNonNullElse(Cursor.parse(after, 3), Cursor.of("", "", 0));
+        List<PendingItem> allSteps = steps.all();
+        Stream<Entry> stepsLeft = IntStream.range(0, allSteps.size())
+                .filter(it -> it >= cursor.number(STEPS))
+                .mapToObj(it -> new Entry(allSteps.get(it), STEPS, String.valueOf(it + 1)));
+        Stream<Entry> others = Stream.concat(
+                        tasks(filter, cursor.part(TASKS), rows),
+                        deadlines(filter, withWaiting, cursor.part(DEADLINES), rows))
+                .filter(it -> !steps.includes(it.item()));
+        List<Entry> merged = Stream.concat(stepsLeft, others)
+                .sorted(Comparator.comparing(Entry::item, steps.order()))
                 .toList();
         List<Entry> shown = merged.subList(0, Math.min(limit, merged.size()));
-        for (Entry entry : shown) {
-            if (entry.item().type().equals(TASK)) {
-                afterTask = entry.position().encoded();
-            } else {
-                afterDeadline = entry.position().encoded();
-            }
-        }
+        List<String> next = new ArrayList<>(cursor.parts());
+        shown.forEach(it -> next.set(it.list(), it.position()));
         return new PageOf<>(
-                shown.stream().map(Entry::item).toList(),
-                merged.size() > limit ? Cursor.of(afterTask, afterDeadline).encoded() : null);
+                shown.stream().map(Entry::item).toList(), merged.size() > limit ? new Cursor(next).encoded() : null);
     }
 
     public OpenSteps openSteps() {
         return stepFinder.find(this::item);
     }
 
-    /** The open steps and the first rows of the unfiltered list, without the tasks that the caller shows elsewhere. */
+    /**
+     * The first rows of the unfiltered list, without the tasks that the caller shows elsewhere. The steps are all included, and
+     * push out no overdue work.
+     */
     public List<PendingItem> mostUrgent(int limit, Predicate<MyTasks.TaskView> shownElsewhere) {
-        Stream<Entry> first = tasks.page(null, MyTasks.Scope.BOTH, null, limit).items().stream()
-                .filter(shownElsewhere.negate())
-                .map(it -> new Entry(item(it), it.cursor()));
-        List<PendingItem> urgent = byDueDate(first, deadlines(new TaskListFilter("", null, null, ""), "", limit))
-                .map(Entry::item)
+        List<PendingItem> first = Stream.concat(
+                        tasks.page(null, MyTasks.Scope.BOTH, null, limit).items().stream()
+                                .filter(shownElsewhere.negate())
+                                .map(this::item),
+                        deadlines(new TaskListFilter("", null, null, ""), false, "", limit)
+                                .map(Entry::item))
                 .toList();
-        if (urgent.isEmpty()) {
-            return urgent;
+        if (first.isEmpty()) {
+            return first;
         }
         OpenSteps steps = openSteps();
-        // Steps never push out all that is overdue.
-        return steps.before(urgent).stream()
-                .limit(Math.max(limit, steps.items().size() + limit / 2))
+        List<PendingItem> others = first.stream()
+                .filter(it -> !steps.includes(it))
+                .sorted(steps.order())
                 .toList();
-    }
-
-    private static Stream<Entry> byDueDate(Stream<Entry> tasks, Stream<Entry> deadlines) {
-        return Stream.concat(tasks, deadlines).sorted(Comparator.comparing(Entry::item, BY_DUE_DATE));
+        long overdue = others.stream().filter(PendingItem::overdue).count();
+        long room = Math.clamp(Math.max(overdue, limit - steps.all().size()), limit / 2, limit);
+        return Stream.concat(steps.all().stream(), others.stream().limit(room))
+                .sorted(steps.order())
+                .toList();
     }
 
     private Stream<Entry> tasks(TaskListFilter filter, String after, int limit) {
@@ -129,7 +139,7 @@ public class PendingWork {
         }
         LocalDate until = until(filter);
         return tasks.page(filter.initiative(), MyTasks.Scope.of(filter.scope()), after, limit).items().stream()
-                .map(it -> new Entry(item(it), it.cursor()))
+                .map(it -> new Entry(item(it), TASKS, it.cursor().encoded()))
                 .takeWhile(it -> until == null || isDueBy(it.item(), until));
     }
 
@@ -137,13 +147,14 @@ public class PendingWork {
         return item.overdue() || (item.due() != null && !item.due().isAfter(day));
     }
 
-    private Stream<Entry> deadlines(TaskListFilter filter, String after, int limit) {
+    private Stream<Entry> deadlines(TaskListFilter filter, boolean withWaiting, String after, int limit) {
         if (!filter.scope().isEmpty()) {
             return Stream.empty();
         }
         var wanted = new Deadlines.Filter(
-                filter.type().isEmpty() ? null : filter.type(), filter.initiative(), until(filter));
-        return deadlines.pending(wanted, after, limit).stream().map(it -> new Entry(item(it), it.cursor()));
+                filter.type().isEmpty() ? null : filter.type(), filter.initiative(), until(filter), withWaiting);
+        return deadlines.pending(wanted, after, limit).stream()
+                .map(it -> new Entry(item(it), DEADLINES, it.cursor().encoded()));
     }
 
     private @Nullable LocalDate until(TaskListFilter filter) {

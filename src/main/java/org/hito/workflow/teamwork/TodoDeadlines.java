@@ -30,4 +30,9 @@ class TodoDeadlines implements DeadlineSource {
     public String owners() {
         return "d.assignee = :person AND " + TEAM;
     }
+
+    @Override
+    public boolean waits() {
+        return false;
+    }
 }

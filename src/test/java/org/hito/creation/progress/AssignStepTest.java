@@ -138,7 +138,7 @@ class AssignStepTest {
     }
 
     @Test
-    void theOpenStepLeadsThePendingWorkAndALateStepSaysSo() {
+    void theOpenStepFollowsTheOverdueWorkAndALateStepSaysSo() {
         assign(SECOND, director);
         for (int i = 0; i < 9; i++) {
             api.call(
@@ -159,7 +159,7 @@ class AssignStepTest {
 
         for (String path : List.of("/", "/inbox")) {
             String page = api.page(director, path);
-            assertThat(page.indexOf(openTask())).as(path).isBetween(0, page.indexOf("Llamar"));
+            assertThat(page).as(path).containsSubsequence("Llamar", "/steps/" + SECOND, openTask());
         }
         assertThat(api.page(director, team.home())).contains("venció el");
     }

@@ -112,7 +112,8 @@ class TaskListPage {
                 .filter(PageFilter.select("due", "pending.due", TaskListFilter.DueWithin.values(), "pending.due"))
                 .filter(PageFilter.select(
                         "scope", "pending.scope", options(List.of("mine", "available"), "pending.scope.")))
-                .groupedBy(it -> steps.includes(it) ? "pending.group.steps" : "pending.group." + work.urgency(it))
+                .groupedBy(it ->
+                        steps.current().contains(it) ? "pending.group.steps" : "pending.group." + work.urgency(it))
                 .empty("inbox", "inbox.empty.title", "inbox.empty.text");
     }
 
