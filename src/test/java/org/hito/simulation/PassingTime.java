@@ -29,6 +29,7 @@ final class PassingTime {
             "ExpiringBackings.openDueTasks",
             "CommitmentChecks.startDueChecks",
             "OutcomeQuestionScheduler.sendDueQuestions",
+            "AttendanceCalls.endObsolete",
             "PaymentReminderScheduler.remind",
             "ImportConfirmationJob.ask",
             "DecisionReviewReminders.sendReminders",

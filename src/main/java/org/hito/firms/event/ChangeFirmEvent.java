@@ -95,7 +95,7 @@ public class ChangeFirmEvent implements FormCommand<FirmEvent, FirmEvent>, Edit<
         table.change(now);
         tasks.due(FirmEventModel.ID, now.id().toString(), deadlines.ofTask(now));
         if (!now.sameForGuests(before)) {
-            guestNotifier.changed(now, form.grounds());
+            guestNotifier.changed(now, form.grounds(), calendar.past(before.lastDay()));
         }
         // Stored last, because invitations show only the changes that are newer than they are.
         changes.keep(before, About.ENCOUNTER, now.name(), answers(before), answers(now), Map.of(), form.grounds());

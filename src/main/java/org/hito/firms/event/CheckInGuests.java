@@ -54,6 +54,7 @@ public class CheckInGuests implements InputCommand<FirmEvent, CheckInRequest, Ch
 
     private final FirmEvents firmEvents;
     private final GuestTable guests;
+    private final AttendanceCalls calls;
     private final ParticipantRegister register;
     private final Organisations organisations;
     private final TeamAccess team;
@@ -63,6 +64,7 @@ public class CheckInGuests implements InputCommand<FirmEvent, CheckInRequest, Ch
     CheckInGuests(
             FirmEvents firmEvents,
             GuestTable guests,
+            AttendanceCalls calls,
             ParticipantRegister register,
             Organisations organisations,
             TeamAccess team,
@@ -70,6 +72,7 @@ public class CheckInGuests implements InputCommand<FirmEvent, CheckInRequest, Ch
             Clock clock) {
         this.firmEvents = firmEvents;
         this.guests = guests;
+        this.calls = calls;
         this.register = register;
         this.organisations = organisations;
         this.team = team;
@@ -117,6 +120,7 @@ public class CheckInGuests implements InputCommand<FirmEvent, CheckInRequest, Ch
                 .count();
         if (changed > 0) {
             auditLog.checkedIn(it, (int) changed);
+            calls.endAfterCheckIn(it);
         }
         return new Guests(guests.of(firmEventId));
     }

@@ -56,15 +56,17 @@ public class GuestNotifier {
     /**
      * Notifies the firms that accepted or have an unanswered mail, and lets them reply again. Firms that are still to be
      * called get the full invitation.
+     *
+     * @param wasOver whether its earlier dates had passed, which ended the calls
      */
     @Transactional(propagation = Propagation.MANDATORY)
-    void changed(FirmEvent it, String why) {
+    void changed(FirmEvent it, String why, boolean wasOver) {
         Map<UUID, FirmQuestion> open = dropOpenQuestions(it);
         for (Guest guest : coming(it)) {
             FirmQuestion before = open.get(guest.firm().id());
             if (knowsOfInvitation(guest, before)) {
                 send(it, guest, "INVITATION_CHANGED", why);
-            } else if (before != null) {
+            } else if (before != null || wasOver && !guest.wasThere()) {
                 send(it, guest, "INVITATION", "");
             }
         }

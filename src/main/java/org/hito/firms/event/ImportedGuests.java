@@ -39,12 +39,15 @@ public class ImportedGuests implements ImportReversal {
     private final JdbcClient jdbc;
     private final JsonMapper json;
     private final GuestTable guests;
+    private final AttendanceCalls calls;
     private final FirmEventAuditWriter auditLog;
 
-    ImportedGuests(JdbcClient jdbc, JsonMapper json, GuestTable guests, FirmEventAuditWriter auditLog) {
+    ImportedGuests(
+            JdbcClient jdbc, JsonMapper json, GuestTable guests, AttendanceCalls calls, FirmEventAuditWriter auditLog) {
         this.jdbc = jdbc;
         this.json = json;
         this.guests = guests;
+        this.calls = calls;
         this.auditLog = auditLog;
     }
 
@@ -75,6 +78,7 @@ public class ImportedGuests implements ImportReversal {
                 .query((row, n) -> ImportItem.created(type(), row.getObject(1, UUID.class)))
                 .list());
         auditLog.checkedIn(event, firms.size());
+        calls.endAfterCheckIn(event);
         return items;
     }
 

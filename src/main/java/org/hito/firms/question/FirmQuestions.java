@@ -54,6 +54,12 @@ public class FirmQuestions {
         table.close(id, clock.instant());
     }
 
+    /** Closes a question that no longer needs an answer, and ends its task. */
+    @Transactional(propagation = Propagation.MANDATORY)
+    public void cancel(UUID id) {
+        table.find(id).filter(it -> table.close(id, clock.instant())).ifPresent(calls::stop);
+    }
+
     /** Closes the outcome question of an answer, because the team learned the outcome another way. */
     @Transactional(propagation = Propagation.MANDATORY)
     public void closeOutcomeQuestion(UUID answer) {
