@@ -38,6 +38,7 @@ public final class WorkflowAuditEvents {
     public static final String TASK_RELEASED = "task.released";
     public static final String TASK_REMINDER_SENT = "task.reminder-sent";
     public static final String TASK_SENT_TO_DIRECTOR = "task.sent-to-director";
+    public static final String TASK_STEP_REMINDED = "task.step-reminded";
     public static final String TASK_SUBMITTED = "task.submitted";
     public static final String TASK_TODO_ADDED = "task.todo-added";
     public static final String TASK_TODO_ANNULLED = "task.todo-annulled";

@@ -7,6 +7,10 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.function.Supplier;
 import org.hito.creation.phase.CreationFixture;
+import org.hito.creation.progress.StepsClient;
+import org.hito.platform.community.CommunityCalendar;
+import org.hito.testing.Api;
+import org.hito.testing.As;
 import org.hito.workflow.task.routing.HandOverTask;
 import org.hito.workflow.teamwork.ColleaguesAddressed;
 import org.junit.jupiter.api.Test;
@@ -16,6 +20,7 @@ import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.test.web.servlet.MockMvc;
 
 /** Mail about to-dos and mentions goes only to people who are on the team when it is written. */
 @MailTest
@@ -82,6 +87,33 @@ class TeamworkMailTest {
 
         assertThat(sender.to(reader))
                 .anySatisfy(it -> assertThat(it.plain()).contains("ended: in-en", "requested: in-en"));
+    }
+
+    @Test
+    void aReminderOfAStepIsMailedOnceInTheColleaguesLanguage(
+            @Autowired MockMvc mvc,
+            @Autowired As as,
+            @Autowired CommunityCalendar calendar,
+            @Autowired NotificationPreferences preferences) {
+        CreationFixture.Stage stage = creation.registered();
+        UUID colleague = creation.member(stage, "PROFESSIONAL");
+        jdbc.update("UPDATE person SET email = ? WHERE id = ?", NotificationFixture.address(colleague), colleague);
+        creation.as(colleague, () -> {
+            preferences.choose("en", Map.of());
+            return true;
+        });
+        StepsClient team = new StepsClient(new Api(mvc, as), stage);
+        team.assign(204, stage.director(), "assess-environment", colleague, calendar.today());
+        String remind = "POST " + team.path("assess-environment") + "/remind";
+
+        team.api().call(200, stage.director(), remind, null);
+        team.api().call(409, stage.director(), remind, null);
+        mailJob.run();
+
+        assertThat(sender.to(colleague))
+                .filteredOn(it -> it.plain().contains("reminds you"))
+                .singleElement()
+                .satisfies(it -> assertThat(it.plain()).contains("“Assess the environment”", "/todos/"));
     }
 
     @ParameterizedTest

@@ -21,8 +21,11 @@ final class PhaseOperations {
             .weight(3)
             .essential();
 
-    static final List<Operation> STEPS =
-            List.of(DRAFT, assign().weight(2).essential(), assign().then(post(STEP + "/unassign")));
+    static final List<Operation> STEPS = List.of(
+            DRAFT,
+            assign().weight(2).essential(),
+            assign().then(post(STEP + "/unassign")),
+            assign().then(post(STEP + "/remind")));
 
     private PhaseOperations() {}
 

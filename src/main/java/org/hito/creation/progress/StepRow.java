@@ -62,6 +62,13 @@ public record StepRow(
                 .orElse(null);
     }
 
+    /** Whether the reader directs the initiative, and the step waits for a colleague in its team. */
+    public boolean isRemindable() {
+        return RemindOfStep.recipient(found, assignment)
+                .filter(to -> candidates.stream().anyMatch(it -> it.id().equals(to.person())))
+                .isPresent();
+    }
+
     /** Whether the reader can write it now. */
     boolean isWritable() {
         TaskRow own = found.ownTask();

@@ -8,6 +8,7 @@ import org.hito.audit.AuditEntry;
 import org.hito.audit.AuditStream;
 import org.hito.audit.record.PageFiles;
 import org.hito.audit.record.PublishedEvents;
+import org.hito.audit.record.ReadRule;
 import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
 import org.hito.identity.People;
@@ -60,6 +61,7 @@ public class TaskRecords implements RecordDeclaration {
                                 WorkflowAuditEvents.TASK_REASSIGNED,
                                 WorkflowAuditEvents.TASK_SENT_TO_DIRECTOR,
                                 WorkflowAuditEvents.TASK_REMINDER_SENT)
+                        .events(ReadRule.TEAM, WorkflowAuditEvents.TASK_STEP_REMINDED)
                         .with(taskEvents())
                         .events(FORM, WorkflowAuditEvents.TASK_SUBMITTED)
                         .address("/tasks/{id}")
