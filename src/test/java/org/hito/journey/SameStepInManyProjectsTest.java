@@ -43,6 +43,25 @@ class SameStepInManyProjectsTest extends ProjectJourney {
     }
 
     @Test
+    void aGateReviewIsNamedAfterItsGateAlsoOnceItIsCompleted() {
+        String project = propose(Map.of("name", of("Compra de empaques")));
+        JsonNode idea = tasks("director", project).getFirst();
+        String page = "/tasks/" + idea.path("id").asString();
+        assertThat(idea.path("name").asString()).isEqualTo("Aprobar la idea");
+        assertThat(page("director", "/inbox?initiative=" + initiative))
+                .contains("Aprobar la idea")
+                .doesNotContain("Decidir el paso de etapa");
+        assertThat(page("director", page + "?lang=en")).contains("Approve the idea");
+
+        player.complete("director", initiative, idea, Map.of("decision", of("GO")));
+        player.complete("director", initiative, tasks("director", project).getFirst(), Map.of());
+
+        assertThat(tasks("director", project).getFirst().path("name").asString())
+                .isEqualTo("Aprobar la viabilidad");
+        assertThat(page("director", page + "?lang=es")).contains("Aprobar la idea");
+    }
+
+    @Test
     void suggestedNextTaskBelongsToTheSameProject() {
         String held = propose(Map.of("name", of("Compra de empaques")));
         JsonNode hold = tasks("director", held).get(0);

@@ -41,10 +41,20 @@ public class TaskNames {
 
     public String of(TaskRow row) {
         Locale locale = LocaleContextHolder.getLocale();
-        String label = models.labelIn(row.processDefinition(), row.element(), locale);
+        String label = label(row, locale);
         return step(row)
                 .map(it -> row.element().equals(REWORK) ? it : label + ": " + it)
                 .orElse(label);
+    }
+
+    /** A label that the chamber has reworded is kept. */
+    private String label(TaskRow row, Locale locale) {
+        String label = models.labelIn(row.processDefinition(), row.element(), locale);
+        String key = row.nameKey();
+        return key != null
+                        && label.equals(messages.getMessage("task.standard-label." + row.element(), null, "", locale))
+                ? messages.getMessage(key, null, locale)
+                : label;
     }
 
     /** Returns the step that a task concerns if its own name does not say it. */

@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param workingDays the task's own term, or null if it follows the due date of its process
  * @param partOf see {@link TaskScopes#partOf}
+ * @param nameKey see {@link TaskScopes#nameKey}
  */
 public record TaskRow(
         String id,
@@ -31,7 +32,8 @@ public record TaskRow(
         @Nullable UUID doneBy,
         Routing routing,
         @Nullable Integer workingDays,
-        String partOf) {
+        String partOf,
+        @Nullable String nameKey) {
 
     private static final Pattern BETWEEN_WORDS = Pattern.compile("(?<=[a-z0-9])(?=[A-Z])");
 

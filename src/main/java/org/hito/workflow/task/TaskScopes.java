@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import org.hito.workflow.task.pending.InAppNotifications;
+import org.jspecify.annotations.Nullable;
 
 /** Supplies the {@link TaskScope} of a process's tasks. The module that owns the process implements it. */
 public interface TaskScopes {
@@ -23,6 +24,11 @@ public interface TaskScopes {
     /** The process whose due date and dossier a new task shares. For a step between two phases, it is one of the phases. */
     default String partOf(String process, String businessKey) {
         return process;
+    }
+
+    /** The message key of a new task's name, if the standard model has one label for several occasions. */
+    default @Nullable String nameKey(String businessKey, String element) {
+        return null;
     }
 
     /** When the stages of a record were approved, if it has several. A review covers only the answers of its own stage. */

@@ -53,10 +53,10 @@ public class TaskTable {
         statement(task, """
                         WITH task AS (
                           INSERT INTO inbox_task (id, process, process_definition, process_instance, business_key, element, form,
-                              initiative, project, seat, created, due, due_order, routing, working_days, part_of, state, held)
+                              initiative, project, seat, created, due, due_order, routing, working_days, part_of, name_key, state, held)
                           VALUES (:id, :process, :definition, :instance, :key, :element, :form,
                               :initiative, :project, :seat, :created, :due, :dueOrder,
-                              nullif(:routing, 'STANDARD'), :workingDays, nullif(:partOf, :process), 'OPEN',
+                              nullif(:routing, 'STANDARD'), :workingDays, nullif(:partOf, :process), :nameKey, 'OPEN',
                               EXISTS (SELECT 1 FROM initiative_view n WHERE n.id = :initiative AND n.status = 'ON_HOLD'))
                           RETURNING id, CASE WHEN NOT held THEN due_order END AS due, project,
                             CASE WHEN project IS NOT NULL THEN process END AS process)
@@ -92,7 +92,8 @@ public class TaskTable {
                 .param("dueOrder", Timestamp.from(task.due() == null ? NO_DUE : task.due()))
                 .param("routing", task.routing().name())
                 .param("workingDays", task.workingDays())
-                .param("partOf", task.partOf());
+                .param("partOf", task.partOf())
+                .param("nameKey", task.nameKey());
     }
 
     public Optional<TaskRow> lockOpen(String id) {
@@ -244,7 +245,8 @@ public class TaskTable {
             row.getObject("done_by", UUID.class),
             TaskRow.Routing.valueOf(Objects.requireNonNullElse(row.getString("routing"), "STANDARD")),
             row.getObject("working_days", Integer.class),
-            partOf(row));
+            partOf(row),
+            row.getString("name_key"));
 
     public static String partOf(ResultSet row) throws SQLException {
         return Objects.requireNonNullElse(row.getString("part_of"), row.getString("process"));

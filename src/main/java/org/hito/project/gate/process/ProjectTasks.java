@@ -75,6 +75,13 @@ class ProjectTasks implements TaskScopes {
     }
 
     @Override
+    public @Nullable String nameKey(String businessKey, String element) {
+        return element.equals(ProjectModels.APPROVAL)
+                ? "project.gate." + projects.get(UUID.fromString(businessKey)).gate()
+                : null;
+    }
+
+    @Override
     public List<Instant> approvals(String businessKey) {
         return decisions.of(UUID.fromString(businessKey)).stream()
                 .filter(it -> it.outcome() == GateOutcome.GO)

@@ -93,7 +93,8 @@ public class StartForms {
                 null,
                 TaskRow.Routing.STANDARD,
                 null,
-                process.key());
+                process.key(),
+                null);
         table.insert(row, List.of(Audience.key(Audience.NAMED, person)));
         table.markDone(
                 row.id(),

@@ -125,7 +125,8 @@ public class TaskProjection implements TaskWatcher {
                 null,
                 route.routing(),
                 term,
-                partOf);
+                partOf,
+                router.module(partOf).nameKey(businessKey, element));
         table.insert(row, route.audience());
         if (execution.getActivity().isMultiInstance()
                 && !assignment.hasDynamicForm()
@@ -205,7 +206,8 @@ public class TaskProjection implements TaskWatcher {
                 null,
                 route.routing(),
                 term,
-                before.partOf());
+                before.partOf(),
+                before.nameKey());
         if (!form.equals(before.form())) {
             events.publishEvent(new TaskWithdrawn(before, Set.of()));
         }

@@ -46,6 +46,7 @@ public record PlannedTask(
                 null,
                 TaskRow.Routing.STANDARD,
                 null,
-                partOf);
+                partOf,
+                null);
     }
 }

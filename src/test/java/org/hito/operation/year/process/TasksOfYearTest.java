@@ -91,6 +91,7 @@ class TasksOfYearTest {
                 null,
                 TaskRow.Routing.STANDARD,
                 null,
-                "operating-year");
+                "operating-year",
+                null);
     }
 }
