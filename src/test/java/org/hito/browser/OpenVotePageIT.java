@@ -144,7 +144,7 @@ class OpenVotePageIT {
 
         List.of(1, 2).forEach(it -> fixture.vote(council, it, Vote.APPROVE));
 
-        page.getByText("La ronda terminó").waitFor();
+        page.getByText("La votación terminó").waitFor();
         assertThat(page.innerText(".standing")).contains("Aprobado").doesNotContain("Falta su voto");
         assertThat(page.locator(".ballot, form[action$='/adjourn'], #page [hx-get]")
                         .count())

@@ -377,7 +377,7 @@ class GateFactsTest extends ProjectJourney {
                 .path("id")
                 .asString();
         assertThat(page("director", diagram))
-                .containsSubsequence("data-note=\"CallActivity_Idea\"", "Aprobado", "2 rondas");
+                .containsSubsequence("data-note=\"CallActivity_Idea\"", "Aprobado", "2 votaciones");
 
         client.post("director", "/api/projects/" + id + "/cancel", Map.of("grounds", "Ya no hace falta"))
                 .must(200);

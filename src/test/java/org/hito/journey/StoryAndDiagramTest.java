@@ -116,7 +116,7 @@ class StoryAndDiagramTest {
                 .containsSubsequence(
                         "data-note=\"" + SECOND_MILESTONE,
                         "Aprobado",
-                        "2 rondas",
+                        "2 votaciones",
                         "data-note=\"CallActivity_Structuring");
         assertThat(page("council1", step(SECOND_MILESTONE)))
                 .containsSubsequence(
@@ -141,7 +141,7 @@ class StoryAndDiagramTest {
     void anAdvisersDiagramHasDatesButNoOutcomeTallyOrVote() {
         assertThat(page("advisor1", initiative + "/diagram"))
                 .contains("data-note=\"" + SECOND_MILESTONE)
-                .doesNotContain("Aprobado", "2 rondas");
+                .doesNotContain("Aprobado", "2 votaciones");
         assertThat(page("advisor1", step(SECOND_MILESTONE)))
                 .contains("(1 de 2)")
                 .doesNotContain("Devuelto", "por devolver", "/rounds/");
@@ -155,7 +155,7 @@ class StoryAndDiagramTest {
 
         assertThat(page("auditor", first.group(1)))
                 .contains("<h2>" + first.group(2) + "</h2>")
-                .containsSubsequence("data-note=\"CallActivity_ApprovePlan", "Aprobado", "1 ronda");
+                .containsSubsequence("data-note=\"CallActivity_ApprovePlan", "Aprobado", "1 votación");
     }
 
     @Test

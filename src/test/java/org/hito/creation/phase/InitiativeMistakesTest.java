@@ -306,6 +306,16 @@ class InitiativeMistakesTest {
     }
 
     @Test
+    void onlyThoseWhoCanMigrateFindMigrationInTheMenu() {
+        String history = page + "/history";
+        String link = page + "/migration";
+
+        assertThat(api.page(director, history)).contains(link);
+        assertThat(api.page(fixture.member(stage, "PROFESSIONAL"), history)).doesNotContain(link);
+        assertThat(api.page(fixture.person("auditor", "AUDITOR"), history)).doesNotContain(link);
+    }
+
+    @Test
     void aTrialWithADecisionIsClosedAndLeavesTheReports() {
         fixture.completeAllSteps(stage);
         String round = openRound();
@@ -313,7 +323,10 @@ class InitiativeMistakesTest {
         JsonNode refused = api.call(409, director, "POST /api" + record + "/annul", GROUNDS);
         assertThat(refused.at("/records/0/path").asString()).isEqualTo(round);
         assertThat(refused.path("detail").asString()).contains("márquela como prueba");
-        assertThat(api.page(director, page)).contains(page + "/trial");
+        assertThat(api.page(director, page))
+                .containsOnlyOnce(page + "/trial")
+                .containsSubsequence("Más acciones", page + "/trial", "id=\"page\"");
+        assertThat(api.page(fixture.member(stage, "PROFESSIONAL"), page)).doesNotContain(page + "/trial");
         assertThat(api.page(director, "/reports")).contains(name());
 
         JsonNode marked = api.call(200, director, "POST /api" + page + "/trial", GROUNDS);

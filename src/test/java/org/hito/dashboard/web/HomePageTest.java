@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.hito.platform.community.CommunityCalendar;
 import org.hito.platform.sql.PageLimit;
 import org.hito.testing.Api;
 import org.hito.testing.As;
@@ -25,6 +26,9 @@ import org.springframework.test.web.servlet.MockMvc;
 class HomePageTest {
 
     private static final String ROW_LINK = "row-title\"[^>]*href=\"([^\"]+)";
+
+    @Autowired
+    CommunityCalendar calendar;
 
     @Autowired
     MockMvc mvc;
@@ -47,10 +51,14 @@ class HomePageTest {
                 "admin"
             })
     void theMenuCountsTheRowsThatAreOverdueOrDueThisWeek(String user) {
-        int rows = new Api(mvc, as)
-                .get(as.view(user).id(), "/api/inbox?limit=100")
+        String horizon = calendar.today().plusDays(30).toString();
+        int rows = (int) new Api(mvc, as)
+                .get(as.view(user).id(), "/api/inbox?limit=200")
                 .required("items")
-                .size();
+                .valueStream()
+                .filter(it -> Set.of("TASK", "TODO").contains(it.path("type").asString())
+                        || it.path("due").asString().compareTo(horizon) <= 0)
+                .count();
         String inbox = page(user, "/inbox");
 
         int urgent = new Api(mvc, as)
@@ -83,7 +91,7 @@ class HomePageTest {
         assertThat(all(summary, "href=\"/initiatives/([^\"]+)\""))
                 .isNotEmpty()
                 .containsExactlyInAnyOrderElementsOf(all(list, "data-health=\"([^\"]+)\""));
-        Map.of("ON_TRACK", "en meta", "AT_RISK", "en riesgo", "OFF_TRACK", "crítica")
+        Map.of("ON_TRACK", "al día", "AT_RISK", "en riesgo", "OFF_TRACK", "crítica")
                 .forEach((level, label) -> assertThat(all(summary, ">(\\d+) " + label).stream()
                                 .mapToInt(Integer::parseInt)
                                 .sum())
@@ -116,7 +124,8 @@ class HomePageTest {
 
     @Test
     void aPartialTotalOfSalesSaysWhy() {
-        assertThat(page("chair", "/")).contains("Ventas (total parcial)", "menos de 5 empresas vendieron");
+        assertThat(page("chair", "/"))
+                .contains("Negocios facilitados (total parcial)", "menos de 5 empresas vendieron");
         assertThat(page("director", "/")).doesNotContain("total parcial", "empresas vendieron");
     }
 

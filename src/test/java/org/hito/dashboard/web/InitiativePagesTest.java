@@ -35,19 +35,19 @@ class InitiativePagesTest {
     @Test
     void dimensionsThatDoNotApplyShareOneLine() {
         assertThat(text(overview(), "health-panel", "dl"))
-                .isEqualTo("Cronograma En meta No aplica Plan anual Indicadores Financiación Proyectos abiertos");
+                .isEqualTo("Cronograma Al día No aplica Plan anual Indicadores Financiación Proyectos abiertos");
     }
 
     @Test
-    void annullingAndItsObstacleAreInAMenu() {
-        assertThat(text(overview(), "record-menu", "div")).isEqualTo("Anular");
+    void annullingItsObstacleAndMarkingAsATrialAreInAMenu() {
+        assertThat(text(overview(), "record-menu", "div")).startsWith("Anular Marcar como prueba");
 
         creation.completeAllSteps(stage);
         creation.council(stage, Vote.APPROVE);
 
         assertThat(text(overview(), "record-menu", "div"))
                 .startsWith("No se puede anular")
-                .endsWith("Ver esos registros");
+                .contains("Ver esos registros Marcar como prueba");
     }
 
     @Test

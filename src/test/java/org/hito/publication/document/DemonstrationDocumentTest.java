@@ -94,7 +94,7 @@ class DemonstrationDocumentTest {
                         .contains(
                                 "Plan de acción de " + year.year().number(),
                                 "billones de pesos",
-                                "Aportes acumulados desde",
+                                "Aportes comprometidos desde",
                                 "Resultados",
                                 "Laboratorio compartido de ensayos",
                                 "Caso de demostración")
