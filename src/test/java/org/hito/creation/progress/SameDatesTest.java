@@ -182,9 +182,10 @@ team = new StepsClient(api, stage);
 
     /** The planned day and the range, as pages write them. */
     private String[] said(JsonNode dated) {
-        String earliest = dates.day(day(dated.at("/forecast/earliest")));
-        String latest = dates.day(day(dated.at("/forecast/latest")));
-        return new String[] {"prevista " + dates.day(day(dated.path("planned"))), "estimada " + earliest + (earliest.equals(latest) ? "" : " – " + latest)};
+        LocalDate earliest = day(dated.at("/forecast/earliest"));
+LocalDate latest = day(dated.at("/forecast/latest"));
+String from = earliest.equals(latest) ? "" : dates.day(earliest).replace(" " + latest.getYear(), "") + " – ";
+        return new String[] {"prevista " + dates.day(day(dated.path("planned"))), "estimada " + from + dates.day(latest)};
     }
 
     private Outlook outlook() {
