@@ -13,6 +13,7 @@ import org.hito.firms.event.CheckInRequest;
 import org.hito.firms.event.CheckInRequest.CheckInMark;
 import org.hito.firms.event.ConveneFirmEvent;
 import org.hito.firms.event.FirmEvents;
+import org.hito.firms.event.RecordFirmEvent;
 import org.hito.form.FormOption;
 import org.hito.platform.sql.PageLimit;
 import org.hito.platform.sql.PageOf;
@@ -27,8 +28,8 @@ import org.springframework.stereotype.Component;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Creates the demo's two firm events: a past one with the resulting sales, and an upcoming one to which most firms have
- * replied.
+ * Creates the demo's firm events: a past one with the resulting sales, an upcoming one to which most firms have replied,
+ * and a workshop that is recorded afterwards.
  */
 @Component
 @Profile("demo")
@@ -60,6 +61,7 @@ class DemoFirmEvents {
         ObjectNode data = it.data();
         switch (it.what()) {
             case "encounter" -> commands.submit(ConveneFirmEvent.class, initiative, data);
+            case "held" -> commands.submit(RecordFirmEvent.class, initiative, data);
             case "invitation" -> task(initiative, "answer-invitation", String.valueOf(it.firm()), data);
             case "meetings" -> task(initiative, "plan-meetings", String.valueOf(it.of()), data);
             case "conclusion" -> task(initiative, "conclude-encounter", String.valueOf(it.of()), data);

@@ -31,6 +31,7 @@ public final class FirmAuditEvents {
     public static final String ENCOUNTER_CHANGED = "business.encounter-changed";
     public static final String ENCOUNTER_CONCLUDED = "business.encounter-concluded";
     public static final String ENCOUNTER_CONVENED = "business.encounter-convened";
+    public static final String ENCOUNTER_RECORDED = "business.encounter-recorded";
     public static final String ENCOUNTER_CORRECTED = "business.encounter-corrected";
     public static final String FIRM_TO_CALL = "business.firm-to-call";
     public static final String FIRM_WRITTEN_TO = "business.firm-written-to";

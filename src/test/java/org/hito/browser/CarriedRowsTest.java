@@ -224,6 +224,67 @@ class CarriedRowsTest {
     }
 
     @Test
+    void thoseWhoAttendedAWorkshopAreOfferedAndNotPrefilled() {
+        String event = money.submit(
+                        201,
+                        money.path() + "/encounters/held",
+                        Map.of(
+                                "kind",
+                                "WORKSHOP",
+                                "name",
+                                "Taller de la miel",
+                                "purpose",
+                                "Oír",
+                                "firstDay",
+                                money.today.minusDays(3),
+                                "place",
+                                "Salón 2",
+                                "agenda",
+                                "La cadena",
+                                "others",
+                                List.of(
+                                        Map.of("name", "Panal Dorado"),
+                                        Map.of("name", "Apiario Luna"),
+                                        Map.of("name", "Cera Ausente"))))
+                .path("id")
+                .asString();
+        money.post(
+                200,
+                "/api/encounters/" + event + "/guests",
+                Map.of("marks", List.of(Map.of("name", "Cera Ausente", "came", false))));
+
+        reach("convene-actors");
+        assertThat(apiData("convene-actors").toString()).doesNotContain("Taller de la miel");
+        FormTab meetings = task("convene-actors");
+        meetings.type("_carry.meetings", meetings.option("_carry.meetings", "Taller de la miel"))
+                .press("carry:meetings");
+        complete(meetings);
+        JsonNode meeting = stored("convene-actors").at("/meetings/0");
+        assertThat(Stream.of("theme", "heldOn", "place", "kind", "people")
+                        .map(it -> meeting.path(it).asString()))
+                .containsExactly(
+                        "Taller de la miel",
+                        money.today.minusDays(3).toString(),
+                        "Salón 2",
+                        "WORKSHOP",
+                        "Apiario Luna\nPanal Dorado");
+
+        assertAttendeesOffered("validate-activity", "businessPeople");
+        assertAttendeesOffered("identify-critical-activities", "participants");
+    }
+
+    private void assertAttendeesOffered(String step, String list) {
+        reach(step);
+        assertThat(apiData(step).toString()).doesNotContain("Panal Dorado");
+        FormTab tab = task(step);
+        assertThat(tab.text("form-fields"))
+                .contains("Asistencia a talleres y eventos", "Apiario Luna")
+                .doesNotContain("Cera Ausente");
+        tab.type("_carry." + list, tab.option("_carry." + list, "Panal Dorado")).press("carry:" + list);
+        assertThat(tab.value(list + "[0].firm")).isEqualTo("Panal Dorado");
+    }
+
+    @Test
     void readingAPasteAgainTicksTheSameBoxes() {
         reach("identify-actors");
         FormTab actors = task("identify-actors");

@@ -20,10 +20,20 @@ class CarriedCellsTest {
 
     /** The fields in which the values of records are first written. */
     private static final Map<String, String> RECORDS = Map.of(
-            "participants.organisations.", "identify-actors.actors.",
-            "pledges.cash.contributor", "record-commitments.commitments.actor",
-            "pledges.cash.purpose", "record-commitments.commitments.description",
-            "pledges.cash.currency", "record-commitments.commitments.currency");
+            "participants.organisations.",
+            "identify-actors.actors.",
+            "events.held.name",
+            "convene-encounter.name",
+            "events.held.place",
+            "convene-encounter.place",
+            "events.attendees.name",
+            "identify-actors.actors.name",
+            "pledges.cash.contributor",
+            "record-commitments.commitments.actor",
+            "pledges.cash.purpose",
+            "record-commitments.commitments.description",
+            "pledges.cash.currency",
+            "record-commitments.commitments.currency");
 
     record Carry(String name, FormField field, FormField source, Optional<HideCondition> except) {
         @Override

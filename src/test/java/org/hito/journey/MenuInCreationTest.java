@@ -15,15 +15,16 @@ class MenuInCreationTest extends ProjectJourney {
 
     private static final Pattern MORE = Pattern.compile("(?s)<details>\\s*<summary>Más</summary>.*?</details>");
     private static final List<String> OF_OPERATION =
-            List.of("/interactions", "/needs", "/services", "/encounters", "/deals", "/publications", "/continuity");
+            List.of("/interactions", "/needs", "/services", "/deals", "/publications", "/continuity");
 
     @Test
     void aPageOfOperationIsListedOnceItHasARecord() {
         String home = "/initiatives/" + initiative;
-        assertThat(OF_OPERATION).hasSize(7).allSatisfy(page -> {
+        assertThat(OF_OPERATION).hasSize(6).allSatisfy(page -> {
             assertThat(menu(home + "/actors")).contains(home + page);
             assertThat(listed(home + "/actors")).doesNotContain(home + page);
         });
+        assertThat(listed(home + "/actors")).as("for workshops").contains(home + "/encounters");
         assertThat(listed(home + "/funding")).doesNotContain("/charges");
         assertThat(listed(home + "/needs")).as("the open page").contains(home + "/needs");
 

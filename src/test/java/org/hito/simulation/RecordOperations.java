@@ -83,6 +83,23 @@ final class RecordOperations {
             post(ENCOUNTER + "/changes")
                     .form("change-encounter?about={encounter}", it -> Map.of("place", it.chamber.unique("Salón"))),
             convene().then(post("/encounters/{last/id}/call-off").form("call-off-encounter?about={last/id}")),
+            post(ONE + "/encounters/held")
+                    .form(
+                            "record-encounter" + IN_INITIATIVE,
+                            it -> Map.of(
+                                    "firstDay",
+                                    it.chamber.day(-it.chamber.between(1, 40)),
+                                    "lastDay",
+                                    it.chamber.day(-1),
+                                    "others",
+                                    List.of(Map.of("name", it.chamber.pick(Answers.FIRMS)))))
+                    .creates("event"),
+            post(ONE + "/encounters")
+                    .form(
+                            "convene-encounter" + IN_INITIATIVE,
+                            it -> Map.of(
+                                    "kind", "WORKSHOP", "firstDay", it.chamber.day(0), "lastDay", it.chamber.day(0)))
+                    .then(post("/encounters/{last/id}/conclusion").form("conclude-encounter?about={last/id}")),
             post(ENCOUNTER + "/answers").form("note-guest?about={encounter}"),
             post(ENCOUNTER + "/deals").form("record-deal?about={encounter}"),
             post("/commitments/{commitment}/result").form("check-commitments?about={commitment}"));

@@ -35,9 +35,10 @@ class DealParties {
         this.team = team;
     }
 
-    /** The permission to record results: the event must have begun and must not be called off. */
+    /** The permission to record results: the event must have begun, and be neither called off nor a workshop. */
     Permission permission(FirmEvent it) {
         return team.permission(it.initiative())
+                .and(it.businessPermission())
                 .unless(
                         it.status() == FirmEventStatus.CALLED_OFF,
                         () -> new StateConflict("problem.encounter-called-off"))

@@ -17,7 +17,7 @@ import org.hito.firms.event.Guest;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
-/** Sums the results of an initiative's firm events by year, event or firm. Each currency has its own total. */
+/** Sums the results of an initiative's firm events by year, event or firm. Each currency has its own total. Workshops are left out. */
 @Component
 public class FirmEventResults {
 
@@ -45,6 +45,9 @@ public class FirmEventResults {
         Map<String, Sum> sums = new HashMap<>();
         Map<UUID, FirmEvent> all = new HashMap<>();
         for (FirmEvent it : firmEvents.of(initiative)) {
+            if (!it.forBusiness()) {
+                continue;
+            }
             all.put(it.id(), it);
             for (Guest guest : firmEvents.guests(it.id())) {
                 if (guest.wasThere()) {

@@ -6,9 +6,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.hito.audit.ChangeLog;
 import org.hito.command.CommandRoute;
 import org.hito.command.Edit;
+import org.hito.command.Redirect;
 import org.hito.firms.FirmAuditEvents;
 import org.hito.firms.event.FirmEventChange.About;
 import org.hito.form.FieldError;
@@ -26,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Changes the dates, the place or the texts of an open firm event, and notifies the firms. */
+/** Changes the dates, the place or the texts of a firm event, and notifies the firms while it is open. */
 @CommandRoute(
         name = "change-encounter",
         summary = "Change an encounter and notify the firms that are coming",
@@ -76,10 +78,11 @@ public class ChangeFirmEvent implements FormCommand<FirmEvent, FirmEvent>, Edit<
         return FormPrefill.of(data);
     }
 
-    /** Permitted until the event is concluded. */
+    /** Permitted until the event is concluded. If no follow-up depends on its dates, also after it took place. */
     @Override
     public Permission permission(FirmEvent it) {
-        return team.permission(it.initiative()).unless(!it.open(), () -> new StateConflict("problem.encounter-over"));
+        boolean over = it.status() == FirmEventStatus.CALLED_OFF || (!it.open() && it.followedUp());
+        return team.permission(it.initiative()).unless(over, () -> new StateConflict("problem.encounter-over"));
     }
 
     @Override
@@ -94,7 +97,7 @@ public class ChangeFirmEvent implements FormCommand<FirmEvent, FirmEvent>, Edit<
         FirmEvent now = before.withChanges(form);
         table.change(now);
         tasks.due(FirmEventModel.ID, now.id().toString(), deadlines.ofTask(now));
-        if (!now.sameForGuests(before)) {
+        if (now.open() && !now.sameForGuests(before)) {
             guestNotifier.changed(now, form.grounds());
         }
         // Stored last, because invitations show only the changes that are newer than they are.
@@ -102,10 +105,23 @@ public class ChangeFirmEvent implements FormCommand<FirmEvent, FirmEvent>, Edit<
         return now;
     }
 
-    /** The first day cannot move into the past, or move at all once firms have attended. */
+    @Override
+    public Redirect redirect(FirmEvent before, FirmEvent now, Redirect standard) {
+        return now.open() ? standard : standard.notice("encounter.change.corrected");
+    }
+
+    /** The first day of an open event cannot move into the past, or move at all once firms have attended. */
     private List<FieldError> wrong(FirmEvent before, Answers answers) {
         List<FieldError> errors = new ArrayList<>(ConveneFirmEvent.inOrder(answers));
         LocalDate today = calendar.today();
+        if (!before.open()) {
+            Stream.of("firstDay", "lastDay")
+                    .filter(key -> answers.day(key)
+                            .filter(day -> day.isAfter(today) && !day.equals(before.lastDay()))
+                            .isPresent())
+                    .forEach(key -> errors.add(FieldError.notAfter(key, today)));
+            return errors;
+        }
         answers.day("firstDay").filter(day -> !day.equals(before.firstDay())).ifPresent(day -> {
             if (day.isBefore(today)) {
                 errors.add(new FieldError("firstDay", "min", Map.of("kind", "day", "limit", today.toString())));

@@ -144,13 +144,17 @@ public class CheckInGuests implements InputCommand<FirmEvent, CheckInRequest, Ch
             }
             return firm;
         }
-        String name = String.valueOf(mark.name()).strip();
+        UUID firm = named(it, String.valueOf(mark.name()).strip());
+        guests.addUnannounced(it.id(), firm);
+        return firm;
+    }
+
+    /** Returns the participant with this name, which is registered if it is new. */
+    UUID named(FirmEvent it, String name) {
         UUID meant = register.resolve(it.initiative(), name).orElse(null);
         boolean isParticipant = register.of(it.initiative()).stream()
                 .anyMatch(participant -> participant.organisation().equals(meant));
-        UUID firm = meant != null && isParticipant ? meant : registered(it, name);
-        guests.addUnannounced(it.id(), firm);
-        return firm;
+        return meant != null && isParticipant ? meant : registered(it, name);
     }
 
     /** Adds an unknown firm to the initiative's register. The eligibility rules decide whether it takes part. */

@@ -26,7 +26,7 @@ import org.hito.workflow.task.form.Answers;
 import org.hito.workflow.task.form.FormPrefill;
 import org.springframework.http.HttpStatus;
 
-/** Convenes a firm event and starts its process, which invites the firms and follows up for a year. */
+/** Convenes a firm event and starts its process, which invites the firms and follows up for a year. A workshop only invites. */
 @CommandRoute(
         name = "convene-encounter",
         summary = "Convene an encounter and invite its firms",
@@ -44,6 +44,7 @@ public class ConveneFirmEvent implements FormCommand<Initiative, FirmEvent> {
     private final RecordNeed recordNeed;
     private final TeamAccess team;
     private final Processes processes;
+    private final GuestNotifier guestNotifier;
     private final FirmEventAuditWriter auditLog;
     private final CurrentUser currentUser;
     private final CommunityCalendar calendar;
@@ -55,6 +56,7 @@ public class ConveneFirmEvent implements FormCommand<Initiative, FirmEvent> {
             RecordNeed recordNeed,
             TeamAccess team,
             Processes processes,
+            GuestNotifier guestNotifier,
             FirmEventAuditWriter auditLog,
             CurrentUser currentUser,
             CommunityCalendar calendar,
@@ -64,6 +66,7 @@ public class ConveneFirmEvent implements FormCommand<Initiative, FirmEvent> {
         this.recordNeed = recordNeed;
         this.team = team;
         this.processes = processes;
+        this.guestNotifier = guestNotifier;
         this.auditLog = auditLog;
         this.currentUser = currentUser;
         this.calendar = calendar;
@@ -102,11 +105,15 @@ public class ConveneFirmEvent implements FormCommand<Initiative, FirmEvent> {
                 clock.instant());
         table.add(made);
         guests.invite(made.id(), invited(initiative, form));
-        auditLog.convened(made, guests.of(made.id()).size());
-        processes.start(
-                FirmEventModel.ID,
-                made.id().toString(),
-                Map.of("initiativeId", made.initiative().toString()));
+        auditLog.created(made, guests.of(made.id()).size());
+        if (made.forBusiness()) {
+            processes.start(
+                    FirmEventModel.ID,
+                    made.id().toString(),
+                    Map.of("initiativeId", made.initiative().toString()));
+        } else {
+            guestNotifier.invite(made.id());
+        }
         return made;
     }
 

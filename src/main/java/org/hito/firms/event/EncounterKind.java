@@ -5,5 +5,7 @@ public enum EncounterKind {
     BUSINESS_ENCOUNTER,
     TRADE_MISSION,
     FAIR,
-    VISIT
+    VISIT,
+    /** It has no business meetings, contacts or sales, and runs no process. */
+    WORKSHOP
 }

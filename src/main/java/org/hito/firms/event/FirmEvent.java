@@ -5,13 +5,15 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.util.Objects;
 import java.util.UUID;
+import org.hito.platform.Permission;
+import org.hito.platform.problem.StateConflict;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An event at which an initiative's firms meet others to do business.
+ * An event at which an initiative's firms meet others to do business, or a workshop with them.
  *
  * @param rules the rules for participants, or null
- * @param summary how it went, or why it did not take place; null until it is concluded
+ * @param summary how it went, or why it did not take place; null until it is concluded, and if it was recorded afterwards
  * @param timesAsked the number of sales follow-ups so far
  */
 @Schema(name = "Encounter")
@@ -34,6 +36,21 @@ public record FirmEvent(
 
     public boolean open() {
         return status == FirmEventStatus.CALLED;
+    }
+
+    /** Whether it can have business meetings, agreed contacts and sales. */
+    public boolean forBusiness() {
+        return kind != EncounterKind.WORKSHOP;
+    }
+
+    /** Whether it runs, or ran, through its process. A workshop does not, nor does an event that was recorded afterwards. */
+    public boolean followedUp() {
+        return forBusiness() && (open() || summary != null);
+    }
+
+    /** The permission for business meetings, agreed contacts and sales. */
+    public Permission businessPermission() {
+        return Permission.granted().unless(!forBusiness(), () -> new StateConflict("problem.encounter-workshop"));
     }
 
     FirmEvent withChanges(ChangeEncounterForm now) {

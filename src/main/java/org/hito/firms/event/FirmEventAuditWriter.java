@@ -23,8 +23,8 @@ class FirmEventAuditWriter {
         this.auditLog = auditLog;
     }
 
-    void convened(FirmEvent it, int guests) {
-        auditLog.record(about(it, FirmAuditEvents.ENCOUNTER_CONVENED)
+    void created(FirmEvent it, int guests) {
+        auditLog.record(about(it, it.open() ? FirmAuditEvents.ENCOUNTER_CONVENED : FirmAuditEvents.ENCOUNTER_RECORDED)
                 .with("kind", it.kind().name())
                 .with("firstDay", it.firstDay().toString())
                 .with("lastDay", it.lastDay().toString())

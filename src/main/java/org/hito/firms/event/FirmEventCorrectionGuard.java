@@ -18,13 +18,19 @@ import tools.jackson.databind.node.ObjectNode;
 class FirmEventCorrectionGuard {
 
     private final FirmEventTable table;
+    private final MeetingTable meetings;
     private final GuestNotifier guests;
     private final QuestionRetraction questions;
     private final Processes processes;
 
     FirmEventCorrectionGuard(
-            FirmEventTable table, GuestNotifier guests, QuestionRetraction questions, Processes processes) {
+            FirmEventTable table,
+            MeetingTable meetings,
+            GuestNotifier guests,
+            QuestionRetraction questions,
+            Processes processes) {
         this.table = table;
+        this.meetings = meetings;
         this.guests = guests;
         this.questions = questions;
         this.processes = processes;
@@ -38,6 +44,27 @@ class FirmEventCorrectionGuard {
         if (changed && table.lock(row.id()).open()) {
             throw StateConflict.harmless("problem.encounter-announced");
         }
+    }
+
+    /** An event with results cannot become a workshop. A convened workshop stays one, because it has no process. */
+    void requireKindFits(StoredRow row, ObjectNode columns) {
+        FirmEvent it = table.lock(row.id());
+        boolean workshop = columns.path("kind").asString(it.kind().name()).equals(EncounterKind.WORKSHOP.name());
+        if (workshop && (it.timesAsked() > 0 || table.hasResults(it.id()))) {
+            throw StateConflict.harmless("problem.encounter-has-results");
+        }
+        if (!workshop && !it.forBusiness() && (it.open() || it.summary() != null)) {
+            throw StateConflict.harmless("problem.encounter-stays-workshop");
+        }
+    }
+
+    /** An event that was corrected to a workshop loses its process and its meetings, and keeps its invitations. */
+    void endBusinessOfWorkshop(StoredRow before) {
+        table.find(before.id()).filter(it -> !it.forBusiness()).ifPresent(it -> {
+            processes.sendMessage(
+                    FirmEventModel.ENDED, FirmEventModel.ID, it.id().toString(), Map.of());
+            meetings.replace(it.id(), List.of());
+        });
     }
 
     void requireNobodyExpected(StoredRow row) {

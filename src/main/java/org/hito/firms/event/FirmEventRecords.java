@@ -35,10 +35,16 @@ class FirmEventRecords implements RecordDeclaration {
     private static final String ENCOUNTER = "encounter";
     private static final List<String> ANNOUNCED = List.of("purpose", "place", "agenda", "rules");
 
+    /** The audit events that set the name, the dates and the texts. */
+    private static final Set<String> DESCRIBED = Set.of(
+            FirmAuditEvents.ENCOUNTER_CONVENED, FirmAuditEvents.ENCOUNTER_RECORDED, FirmAuditEvents.ENCOUNTER_CHANGED);
+
     /** The status that each audit event sets. */
     private static final Map<String, FirmEventStatus> STANDS = Map.of(
             FirmAuditEvents.ENCOUNTER_CONVENED,
             FirmEventStatus.CALLED,
+            FirmAuditEvents.ENCOUNTER_RECORDED,
+            FirmEventStatus.TOOK_PLACE,
             FirmAuditEvents.ENCOUNTER_CONCLUDED,
             FirmEventStatus.TOOK_PLACE,
             FirmAuditEvents.ENCOUNTER_CALLED_OFF,
@@ -81,6 +87,7 @@ class FirmEventRecords implements RecordDeclaration {
                         FirmAuditEvents.ENCOUNTER_CHANGED,
                         FirmAuditEvents.ENCOUNTER_CONCLUDED,
                         FirmAuditEvents.ENCOUNTER_CONVENED,
+                        FirmAuditEvents.ENCOUNTER_RECORDED,
                         FirmAuditEvents.FIRMS_INVITED,
                         FirmAuditEvents.GUEST_TAKEN_OFF,
                         FirmAuditEvents.GUESTS_SEEN,
@@ -107,7 +114,11 @@ class FirmEventRecords implements RecordDeclaration {
                 .listedOn("/initiatives/{it.initiative}/encounters")
                 .writableBy(row -> team.permission(row.initiative()))
                 .form("convene-encounter", "kind", "name", "purpose", "place", "agenda", "rules")
-                .beforeSave(corrections::requireSameForGuests)
+                .beforeSave((row, columns) -> {
+                    corrections.requireSameForGuests(row, columns);
+                    corrections.requireKindFits(row, columns);
+                })
+                .afterChange(corrections::endBusinessOfWorkshop)
                 .keptBy(corrections::requireNobodyExpected)
                 .beforeAnnul(corrections::end)
                 .parts(
@@ -122,7 +133,7 @@ class FirmEventRecords implements RecordDeclaration {
         return List.of(
                 new Comparison(
                         ENCOUNTER,
-                        Set.of(FirmAuditEvents.ENCOUNTER_CONVENED, FirmAuditEvents.ENCOUNTER_CHANGED),
+                        DESCRIBED,
                         List.of(ENCOUNTER),
                         List.of("name", "kind", "firstDay", "lastDay"),
                         LAST,
@@ -130,7 +141,7 @@ class FirmEventRecords implements RecordDeclaration {
                         Reading::unlessErased),
                 new Comparison(
                                 ENCOUNTER,
-                                Set.of(FirmAuditEvents.ENCOUNTER_CONVENED, FirmAuditEvents.ENCOUNTER_CHANGED),
+                                DESCRIBED,
                                 List.of(ENCOUNTER),
                                 ANNOUNCED,
                                 COPY,

@@ -109,6 +109,14 @@ class FirmEventTable {
                 .list();
     }
 
+    /** Whether it has an agreed contact or a sale. */
+    boolean hasResults(UUID id) {
+        return jdbc.sql("""
+                        SELECT EXISTS (SELECT 1 FROM encounter_deal WHERE encounter = :id)
+                          OR EXISTS (SELECT 1 FROM encounter_contact WHERE encounter = :id)
+                        """).param("id", id).query(Boolean.class).single();
+    }
+
     void change(FirmEvent it) {
         jdbc.sql("""
                         UPDATE encounter SET name = ?, purpose = ?, rules = ?, agenda = ?, place = ?, first_day = ?, last_day = ?

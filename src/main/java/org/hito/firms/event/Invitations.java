@@ -3,6 +3,7 @@ package org.hito.firms.event;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -101,7 +102,14 @@ public class Invitations implements FirmQuestionType {
 
     @Override
     public FormPrefill prefill(FirmQuestion question) {
-        return new FormPrefill(reply(question), Map.of(), Map.of("reached", ALWAYS));
+        Map<String, String> hidden = new HashMap<>(hidden(firmEvent(question)));
+        hidden.put("reached", ALWAYS);
+        return new FormPrefill(reply(question), Map.of(), hidden);
+    }
+
+    /** What a firm seeks or offers serves only to plan business meetings. */
+    static Map<String, String> hidden(FirmEvent it) {
+        return it.forBusiness() ? Map.of() : Map.of("wish", ALWAYS);
     }
 
     /**
@@ -111,7 +119,7 @@ public class Invitations implements FirmQuestionType {
     public FormPrefill prefillForCall(FirmQuestion question) {
         return readOnly(question)
                 ? new FormPrefill(null, Map.of(), Map.of("coming", ALWAYS, "who", ALWAYS, "wish", ALWAYS))
-                : FormPrefill.of(reply(question).without("coming"));
+                : new FormPrefill(reply(question).without("coming"), Map.of(), hidden(firmEvent(question)));
     }
 
     /** Returns the firm's previous reply, which it may change. */

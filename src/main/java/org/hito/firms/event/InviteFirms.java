@@ -60,6 +60,7 @@ public class InviteFirms implements FormCommand<FirmEvent, PageOf<Guest>> {
     @Override
     public Permission permission(FirmEvent it) {
         return change.permission(it)
+                .unless(!it.open(), () -> new StateConflict("problem.encounter-over"))
                 .unless(calendar.past(it.lastDay()), () -> new StateConflict("problem.encounter-day-past"))
                 .unless(others(it).isEmpty(), () -> StateConflict.harmless("problem.all-invited"));
     }

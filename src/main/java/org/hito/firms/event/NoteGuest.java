@@ -60,13 +60,14 @@ public class NoteGuest implements FormCommand<FirmEvent, PageOf<Guest>> {
 
     @Override
     public FormPrefill prefill(FirmEvent it) {
-        return new FormPrefill(null, Map.of("firms", awaited(it)));
+        return new FormPrefill(null, Map.of("firms", awaited(it)), Invitations.hidden(it));
     }
 
     /** Permitted until the last day. After that, only attendance is recorded. */
     @Override
     public Permission permission(FirmEvent it) {
         return change.permission(it)
+                .unless(!it.open(), () -> new StateConflict("problem.encounter-over"))
                 .unless(calendar.past(it.lastDay()), () -> new StateConflict("problem.encounter-day-past"))
                 .unless(awaited(it).isEmpty(), () -> new StateConflict("problem.nobody-awaited"));
     }

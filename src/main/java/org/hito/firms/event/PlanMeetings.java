@@ -66,7 +66,9 @@ public class PlanMeetings implements FormCommand<FirmEvent, PageOf<Meeting>>, Ed
     /** Permitted until the event is concluded. */
     @Override
     public Permission permission(FirmEvent it) {
-        return team.permission(it.initiative()).unless(!it.open(), () -> new StateConflict("problem.encounter-over"));
+        return team.permission(it.initiative())
+                .and(it.businessPermission())
+                .unless(!it.open(), () -> new StateConflict("problem.encounter-over"));
     }
 
     @Override

@@ -13,6 +13,7 @@ import org.hito.firms.deal.RecordDeal;
 import org.hito.firms.deal.ResultsGrouping;
 import org.hito.firms.event.CallOffFirmEvent;
 import org.hito.firms.event.ChangeFirmEvent;
+import org.hito.firms.event.ConcludeWorkshop;
 import org.hito.firms.event.ConveneFirmEvent;
 import org.hito.firms.event.EncounterKind;
 import org.hito.firms.event.FirmEvent;
@@ -156,6 +157,7 @@ class FirmEventPages {
         model.addAttribute("plans", commands.permits(PlanMeetings.class, it));
         model.addAttribute("changes", commands.permits(ChangeFirmEvent.class, it));
         model.addAttribute("callsOff", commands.permits(CallOffFirmEvent.class, it));
+        model.addAttribute("concludes", commands.permits(ConcludeWorkshop.class, it));
         model.addAttribute("invites", commands.permits(InviteFirms.class, it));
         model.addAttribute("notes", commands.permits(NoteGuest.class, it));
         model.addAttribute("corrects", commands.permits(RecordDeal.class, it));

@@ -62,8 +62,7 @@ class FirmsMenu {
     @Bean
     SectionPage eventsSectionPage() {
         return SectionPage.of(InitiativeSection.FIRMS, 30, "menu.initiative.events", "/encounters")
-                .when(Reader::seesWork)
-                .ofOperation();
+                .when(Reader::seesWork);
     }
 
     @Bean

@@ -1,0 +1,26 @@
+package org.hito.firms.event;
+
+import java.time.LocalDate;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The form data for a firm event that has already taken place.
+ *
+ * @param lastDay null for a one-day event
+ * @param firms the ids of the attending firms that are in the initiative's register
+ * @param others the other attending firms
+ */
+record RecordEncounterForm(
+        EncounterKind kind,
+        String name,
+        String purpose,
+        LocalDate firstDay,
+        @Nullable LocalDate lastDay,
+        String place,
+        String agenda,
+        @Nullable List<String> firms,
+        @Nullable List<Attendee> others) {
+
+    record Attendee(String name) {}
+}
