@@ -269,8 +269,8 @@ class CarriedRowsTest {
                         "WORKSHOP",
                         "Apiario Luna\nPanal Dorado");
 
-        assertAttendeesOffered("validate-activity", "businessPeople");
         assertAttendeesOffered("identify-critical-activities", "participants");
+        assertAttendeesOffered("validate-activity", "businessPeople");
     }
 
     private void assertAttendeesOffered(String step, String list) {

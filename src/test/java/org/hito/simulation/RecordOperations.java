@@ -85,7 +85,7 @@ final class RecordOperations {
             convene().then(post("/encounters/{last/id}/call-off").form("call-off-encounter?about={last/id}")),
             post(ONE + "/encounters/held")
                     .form(
-                            "record-encounter" + IN_INITIATIVE,
+                            "record-past-event" + IN_INITIATIVE,
                             it -> Map.of(
                                     "firstDay",
                                     it.chamber.day(-it.chamber.between(1, 40)),

@@ -2,9 +2,7 @@ package org.hito.firms.event;
 
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.UUID;
-import java.util.stream.Collectors;
 import org.hito.form.RowIds;
 import org.hito.platform.text.NameNormaliser;
 import org.hito.workflow.prefill.RecordSource;
@@ -43,14 +41,12 @@ class AttendanceAnswers implements RecordSource {
         ObjectNode answers = JsonNodeFactory.instance.objectNode();
         ArrayNode held = answers.putArray("held");
         ArrayNode attendees = answers.putArray("attendees");
-        Map<UUID, List<String>> names = visits.stream()
-                .collect(Collectors.groupingBy(
-                        GuestTable.Visit::encounter,
-                        Collectors.mapping(it -> it.guest().firm().name(), Collectors.toList())));
-        for (FirmEvent it :
-                visits.isEmpty() ? List.<FirmEvent>of() : table.of(initiative).reversed()) {
-            List<String> present = names.get(it.id());
-            if (present != null) {
+        for (FirmEvent it : table.of(initiative).reversed()) {
+            List<String> present = visits.stream()
+                    .filter(visit -> visit.encounter().equals(it.id()))
+                    .map(visit -> visit.guest().firm().name())
+                    .toList();
+            if (!present.isEmpty()) {
                 held.addObject()
                         .put(RowIds.KEY, RowIds.from(it.id().toString()))
                         .put("name", it.name())

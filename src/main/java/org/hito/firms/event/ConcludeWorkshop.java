@@ -31,8 +31,6 @@ import tools.jackson.databind.node.ObjectNode;
         notice = "encounter.conclude.done")
 @CommandForm(title = "encounter.conclude")
 public class ConcludeWorkshop implements FormCommand<FirmEvent, FirmEvent>, Edit<FirmEvent> {
-    private static final String HELD = "held";
-
     private final ConcludeFirmEvent conclude;
     private final FirmEvents firmEvents;
     private final FirmEventTexts eventTexts;
@@ -68,14 +66,14 @@ public class ConcludeWorkshop implements FormCommand<FirmEvent, FirmEvent>, Edit
                 .filter(held -> held == Held.NO || firmEvents.begun(it).isGranted())
                 .map(held -> new FormOption(held.name(), eventTexts.text("Held." + held)))
                 .toList();
-        ObjectNode stored =
-                JsonNodeFactory.instance.objectNode().put(HELD, Held.YES.name()).put("summary", it.summary());
+        ObjectNode stored = JsonNodeFactory.instance.objectNode();
+        stored.put("held", Held.YES.name()).put("summary", it.summary());
         return new FormPrefill(it.open() ? null : stored, Map.of("outcomes", outcomes));
     }
 
     public List<FieldError> check(UUID firmEventId, Answers answers) {
-        return answers.text(HELD).filter(Held.NO.name()::equals).isPresent()
-                ? conclude.notHeld(firmEventId, HELD)
+        return answers.text("held").filter(Held.NO.name()::equals).isPresent()
+                ? conclude.notHeld(firmEventId, "held")
                 : List.of();
     }
 

@@ -85,26 +85,8 @@ public class ConveneFirmEvent implements FormCommand<Initiative, FirmEvent> {
 
     @Override
     public FirmEvent execute(Initiative subject, FormInput input) {
-        UUID initiative = subject.id();
-        ConveneEncounterForm form = input.validate(ConveneEncounterForm.class, this::wrong);
-        FirmEvent made = new FirmEvent(
-                UUID.randomUUID(),
-                initiative,
-                form.kind(),
-                form.name().strip(),
-                form.purpose().strip(),
-                form.rules(),
-                form.agenda(),
-                form.place().strip(),
-                form.firstDay(),
-                form.end(),
-                FirmEventStatus.CALLED,
-                null,
-                0,
-                currentUser.person(),
-                clock.instant());
-        table.add(made);
-        guests.invite(made.id(), invited(initiative, form));
+        FirmEvent made =
+                add(subject.id(), input.validate(ConveneEncounterForm.class, this::wrong), FirmEventStatus.CALLED);
         auditLog.created(made, guests.of(made.id()).size());
         if (made.forBusiness()) {
             processes.start(
@@ -125,6 +107,29 @@ public class ConveneFirmEvent implements FormCommand<Initiative, FirmEvent> {
     @Override
     public String location(FirmEvent firmEvent) {
         return "/api/encounters/" + firmEvent.id();
+    }
+
+    /** Stores the event and its guest list. */
+    FirmEvent add(UUID initiative, ConveneEncounterForm form, FirmEventStatus status) {
+        FirmEvent made = new FirmEvent(
+                UUID.randomUUID(),
+                initiative,
+                form.kind(),
+                form.name().strip(),
+                form.purpose().strip(),
+                form.rules(),
+                form.agenda(),
+                form.place().strip(),
+                form.firstDay(),
+                form.end(),
+                status,
+                null,
+                0,
+                currentUser.person(),
+                clock.instant());
+        table.add(made);
+        guests.invite(made.id(), invited(initiative, form));
+        return made;
     }
 
     private List<UUID> invited(UUID initiative, ConveneEncounterForm form) {

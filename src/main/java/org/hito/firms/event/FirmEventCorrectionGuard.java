@@ -37,7 +37,7 @@ class FirmEventCorrectionGuard {
     }
 
     /** While the event is open, these columns change only through {@link ChangeFirmEvent}, which notifies the firms. */
-    void requireSameForGuests(StoredRow row, ObjectNode columns) {
+    private void requireSameForGuests(StoredRow row, ObjectNode columns) {
         boolean changed = Stream.of("place", "agenda", "rules")
                 .anyMatch(it ->
                         columns.has(it) && !lines(columns.path(it).asString("")).equals(lines(row.text(it))));
@@ -47,9 +47,10 @@ class FirmEventCorrectionGuard {
     }
 
     /** An event with results cannot become a workshop. A convened workshop stays one, because it has no process. */
-    void requireKindFits(StoredRow row, ObjectNode columns) {
+    void requireCorrectable(StoredRow row, ObjectNode columns) {
+        requireSameForGuests(row, columns);
         FirmEvent it = table.lock(row.id());
-        boolean workshop = columns.path("kind").asString(it.kind().name()).equals(EncounterKind.WORKSHOP.name());
+        boolean workshop = columns.path("kind").asString(it.kind().name()).equals("WORKSHOP");
         if (workshop && (it.timesAsked() > 0 || table.hasResults(it.id()))) {
             throw StateConflict.harmless("problem.encounter-has-results");
         }

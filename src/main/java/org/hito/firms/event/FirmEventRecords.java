@@ -114,10 +114,7 @@ class FirmEventRecords implements RecordDeclaration {
                 .listedOn("/initiatives/{it.initiative}/encounters")
                 .writableBy(row -> team.permission(row.initiative()))
                 .form("convene-encounter", "kind", "name", "purpose", "place", "agenda", "rules")
-                .beforeSave((row, columns) -> {
-                    corrections.requireSameForGuests(row, columns);
-                    corrections.requireKindFits(row, columns);
-                })
+                .beforeSave(corrections::requireCorrectable)
                 .afterChange(corrections::endBusinessOfWorkshop)
                 .keptBy(corrections::requireNobodyExpected)
                 .beforeAnnul(corrections::end)

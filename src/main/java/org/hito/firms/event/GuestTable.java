@@ -125,14 +125,6 @@ class GuestTable {
                 .update();
     }
 
-    /** Fills the list of an event that is recorded afterwards. The marks have no time, so any check-in overrides them. */
-    void addAttendees(UUID firmEventId, List<UUID> firms) {
-        jdbc.sql("INSERT INTO encounter_guest (encounter, firm, came) SELECT ?, unnest(?::uuid[]), true")
-                .param(firmEventId)
-                .param(firms.toArray(UUID[]::new))
-                .update();
-    }
-
     /** Adds a firm that came without an invitation. */
     void addUnannounced(UUID firmEventId, UUID firm) {
         jdbc.sql("""

@@ -1,14 +1,9 @@
 package org.hito.firms.event;
 
-import java.time.Clock;
 import java.util.List;
-import java.util.Objects;
-import java.util.UUID;
-import java.util.stream.Stream;
 import org.hito.command.CommandRoute;
 import org.hito.command.Redirect;
 import org.hito.initiative.Initiative;
-import org.hito.platform.CurrentUser;
 import org.hito.platform.Permission;
 import org.hito.workflow.task.command.CommandForm;
 import org.hito.workflow.task.command.FormCommand;
@@ -18,7 +13,7 @@ import org.springframework.http.HttpStatus;
 
 /** Records a firm event after it took place, with the firms that attended. No firm is notified, and no process starts. */
 @CommandRoute(
-        name = "record-encounter",
+        name = "record-past-event",
         summary = "Record an encounter that has taken place, with the firms that attended; nobody is invited",
         page = "/initiatives/{id}/encounters/held",
         operation = "encounter_recordHeld",
@@ -27,30 +22,16 @@ import org.springframework.http.HttpStatus;
         back = "/initiatives/{id}/encounters")
 @CommandForm(title = "encounter.record")
 public class RecordFirmEvent implements FormCommand<Initiative, FirmEvent> {
-
-    private final FirmEventTable table;
     private final GuestTable guests;
     private final ConveneFirmEvent convene;
     private final CheckInGuests checkIn;
     private final FirmEventAuditWriter auditLog;
-    private final CurrentUser currentUser;
-    private final Clock clock;
 
-    RecordFirmEvent(
-            FirmEventTable table,
-            GuestTable guests,
-            ConveneFirmEvent convene,
-            CheckInGuests checkIn,
-            FirmEventAuditWriter auditLog,
-            CurrentUser currentUser,
-            Clock clock) {
-        this.table = table;
+    RecordFirmEvent(GuestTable guests, ConveneFirmEvent convene, CheckInGuests checkIn, FirmEventAuditWriter auditLog) {
         this.guests = guests;
         this.convene = convene;
         this.checkIn = checkIn;
         this.auditLog = auditLog;
-        this.currentUser = currentUser;
-        this.clock = clock;
     }
 
     @Override
@@ -65,32 +46,15 @@ public class RecordFirmEvent implements FormCommand<Initiative, FirmEvent> {
 
     @Override
     public FirmEvent execute(Initiative initiative, FormInput input) {
-        RecordEncounterForm form = input.validate(RecordEncounterForm.class, ConveneFirmEvent::inOrder);
-        FirmEvent made = new FirmEvent(
-                UUID.randomUUID(),
-                initiative.id(),
-                form.kind(),
-                form.name().strip(),
-                form.purpose().strip(),
-                null,
-                form.agenda(),
-                form.place().strip(),
-                form.firstDay(),
-                Objects.requireNonNullElse(form.lastDay(), form.firstDay()),
-                FirmEventStatus.TOOK_PLACE,
-                null,
-                0,
-                currentUser.person(),
-                clock.instant());
-        table.add(made);
-        List<UUID> attended = Stream.concat(
-                        Stream.ofNullable(form.firms()).flatMap(List::stream).map(UUID::fromString),
-                        Stream.ofNullable(form.others())
-                                .flatMap(List::stream)
-                                .map(it -> checkIn.named(made, it.name().strip())))
-                .distinct()
-                .toList();
-        guests.addAttendees(made.id(), attended);
+        RecordPastEventForm form = input.validate(RecordPastEventForm.class, ConveneFirmEvent::inOrder);
+        FirmEvent made = convene.add(initiative.id(), form.event(), FirmEventStatus.TOOK_PLACE);
+        if (form.others() != null) {
+            form.others()
+                    .forEach(it -> guests.invite(
+                            made.id(), List.of(checkIn.named(made, it.name().strip()))));
+        }
+        List<Guest> attended = guests.of(made.id());
+        attended.forEach(it -> guests.mark(made.id(), it.firm().id(), true, made.at()));
         auditLog.created(made, attended.size());
         return made;
     }

@@ -7,11 +7,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * The form data for a firm event that has already taken place.
  *
- * @param lastDay null for a one-day event
  * @param firms the ids of the attending firms that are in the initiative's register
  * @param others the other attending firms
  */
-record RecordEncounterForm(
+record RecordPastEventForm(
         EncounterKind kind,
         String name,
         String purpose,
@@ -23,4 +22,9 @@ record RecordEncounterForm(
         @Nullable List<Attendee> others) {
 
     record Attendee(String name) {}
+
+    ConveneEncounterForm event() {
+        return new ConveneEncounterForm(
+                kind, name, purpose, firstDay, lastDay, place, agenda, null, ConveneEncounterForm.Guests.CHOSEN, firms);
+    }
 }
