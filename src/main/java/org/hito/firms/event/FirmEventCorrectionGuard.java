@@ -18,26 +18,54 @@ import tools.jackson.databind.node.ObjectNode;
 class FirmEventCorrectionGuard {
 
     private final FirmEventTable table;
+    private final MeetingTable meetings;
     private final GuestNotifier guests;
     private final QuestionRetraction questions;
     private final Processes processes;
 
     FirmEventCorrectionGuard(
-            FirmEventTable table, GuestNotifier guests, QuestionRetraction questions, Processes processes) {
+            FirmEventTable table,
+            MeetingTable meetings,
+            GuestNotifier guests,
+            QuestionRetraction questions,
+            Processes processes) {
         this.table = table;
+        this.meetings = meetings;
         this.guests = guests;
         this.questions = questions;
         this.processes = processes;
     }
 
     /** While the event is open, these columns change only through {@link ChangeFirmEvent}, which notifies the firms. */
-    void requireSameForGuests(StoredRow row, ObjectNode columns) {
+    private void requireSameForGuests(StoredRow row, ObjectNode columns) {
         boolean changed = Stream.of("place", "agenda", "rules")
                 .anyMatch(it ->
                         columns.has(it) && !lines(columns.path(it).asString("")).equals(lines(row.text(it))));
         if (changed && table.lock(row.id()).open()) {
             throw StateConflict.harmless("problem.encounter-announced");
         }
+    }
+
+    /** An event with results cannot become a workshop. A convened workshop stays one, because it has no process. */
+    void requireCorrectable(StoredRow row, ObjectNode columns) {
+        requireSameForGuests(row, columns);
+        FirmEvent it = table.lock(row.id());
+        boolean workshop = columns.path("kind").asString(it.kind().name()).equals("WORKSHOP");
+        if (workshop && (it.timesAsked() > 0 || table.hasResults(it.id()))) {
+            throw StateConflict.harmless("problem.encounter-has-results");
+        }
+        if (!workshop && !it.forBusiness() && (it.open() || it.summary() != null)) {
+            throw StateConflict.harmless("problem.encounter-stays-workshop");
+        }
+    }
+
+    /** An event that was corrected to a workshop loses its process and its meetings, and keeps its invitations. */
+    void endBusinessOfWorkshop(StoredRow before) {
+        table.find(before.id()).filter(it -> !it.forBusiness()).ifPresent(it -> {
+            processes.sendMessage(
+                    FirmEventModel.ENDED, FirmEventModel.ID, it.id().toString(), Map.of());
+            meetings.replace(it.id(), List.of());
+        });
     }
 
     void requireNobodyExpected(StoredRow row) {
