@@ -20,7 +20,7 @@ public final class CreationAuditEvents {
     public static final String PAST_CONFIRMED = "initiative.past-confirmed";
     public static final String PAST_REFUSED = "initiative.past-refused";
     public static final String LAUNCH_PLANNED = "initiative.launch-planned";
-public static final String PHASE_ENTERED = "initiative.phase-entered";
+    public static final String PHASE_ENTERED = "initiative.phase-entered";
     public static final String PHASE_LEFT = "initiative.phase-left";
     public static final String REMARKS_ANSWERED = "initiative.remarks-answered";
     public static final String REVISION_APPROVED = "initiative.revision-approved";

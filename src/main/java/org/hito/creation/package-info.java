@@ -12,7 +12,7 @@
             "council",
             "council :: advisory",
             "council :: agenda",
-"council :: body",
+            "council :: body",
             "council :: comparison",
             "council :: condition",
             "council :: item",

@@ -63,7 +63,7 @@
             "workflow :: engine",
             "workflow :: task",
             "workflow :: tasklist",
-"workflow :: teamwork"
+            "workflow :: teamwork"
         })
 @ApiTag(ApiSubject.PORTFOLIO)
 @NullMarked

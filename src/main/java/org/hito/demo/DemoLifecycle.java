@@ -1,8 +1,8 @@
 package org.hito.demo;
 
-import java.util.Comparator;
 import java.time.LocalDate;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -254,8 +254,8 @@ class DemoLifecycle {
                 .filter(it -> PROCESSES.contains(it.process()))
                 .filter(it ->
                         initiativeStory.advisers() != null || !it.process().equals(FOUNDING))
-// The stories found their councils and groups before the launch, which is due earlier.
-.min(Comparator.comparing(it -> it.form().equals("record-launch")))
+                // The stories found their councils and groups before the launch, which is due earlier.
+                .min(Comparator.comparing(it -> it.form().equals("record-launch")))
                 .map(it -> new Work(role, it));
     }
 

@@ -11,7 +11,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.regex.Pattern;
 import java.util.stream.StreamSupport;
 import org.apache.pdfbox.Loader;
 import org.apache.pdfbox.pdmodel.PDDocument;
@@ -93,7 +92,8 @@ class TimelineTest extends ProjectJourney {
         String page = HtmlUtils.htmlUnescape(page("director", "/cockpit?q=energia"));
 
         assertThat(all).hasSizeGreaterThan(3);
-        assertThat(all.stream().distinct().filter(it -> page.contains(">" + it + "<"))).hasSize(1);
+        assertThat(all.stream().distinct().filter(it -> page.contains(">" + it + "<")))
+                .hasSize(1);
     }
 
     @Test
@@ -216,7 +216,9 @@ class TimelineTest extends ProjectJourney {
 
         assertThat(told).hasSize(4);
         assertThat(Set.copyOf(moves.findValuesAsString("workingDays"))).hasSize(1);
-        assertThat(milestones(reference).findValuesAsString("planned")).as("the timeline").isEqualTo(told);
+        assertThat(milestones(reference).findValuesAsString("planned"))
+                .as("the timeline")
+                .isEqualTo(told);
         assertThat(client.get("director", path)
                         .must(200)
                         .body()
@@ -229,7 +231,7 @@ class TimelineTest extends ProjectJourney {
                         .path("items")
                         .valueStream()
                         .filter(it -> it.path("path").asString().endsWith(initiative))
-.filter(it -> it.path("kind").asString().equals("MILESTONE"))
+                        .filter(it -> it.path("kind").asString().equals("MILESTONE"))
                         .map(it -> it.path("day").asString()))
                 .containsExactlyElementsOf(told);
         assertThat(milestones(reference).findValuesAsString("firstPlanned"))

@@ -70,8 +70,12 @@ final class InitiativeOperations {
                     .where("initiative", IN_CREATION)
                     .with(InitiativeOperations::newDate)
                     .then(post(ONE + "/plan").with(InitiativeOperations::newDate)),
-post(ONE + "/plan/launch").by(Who.DIRECTOR).where("initiative", IN_CREATION.and(is("/launchedOn", "")))
-  .with(it -> it.chamber.chance(30) ? Map.of() : Map.of("planned", it.chamber.day(it.chamber.between(200, 700)))),
+            post(ONE + "/plan/launch")
+                    .by(Who.DIRECTOR)
+                    .where("initiative", IN_CREATION.and(is("/launchedOn", "")))
+                    .with(it -> it.chamber.chance(30)
+                            ? Map.of()
+                            : Map.of("planned", it.chamber.day(it.chamber.between(200, 700)))),
             post(ONE + "/dossier/{section}/correction")
                     .by(Who.DIRECTOR)
                     .where("initiative", IN_CREATION)

@@ -91,7 +91,10 @@ public class RoundList {
         return jdbc.sql("""
                 SELECT r.id, r.item, i.initiative, i.phase, r.deadline FROM council_round r JOIN council_item i ON i.id = r.item
                 WHERE r.status = 'OPEN' AND i.type = 'MILESTONE' AND i.initiative = ANY (?)
-                """).param(initiatives.toArray(UUID[]::new)).query(Rows.of(Open.class)).list();
+                """)
+                .param(initiatives.toArray(UUID[]::new))
+                .query(Rows.of(Open.class))
+                .list();
     }
 
     /** Returns the open rounds of these initiatives. */

@@ -65,7 +65,7 @@ class PhaseRecords implements RecordDeclaration {
                         SharedAuditEvents.INITIATIVE_LAUNCHED,
                         SharedAuditEvents.INITIATIVE_OPERATING,
                         CreationAuditEvents.LAUNCH_PLANNED,
-CreationAuditEvents.PHASE_ENTERED,
+                        CreationAuditEvents.PHASE_ENTERED,
                         CreationAuditEvents.PHASE_LEFT,
                         SharedAuditEvents.INITIATIVE_REPLANNED,
                         SharedAuditEvents.INITIATIVE_RESUMED,
@@ -172,9 +172,15 @@ CreationAuditEvents.PHASE_ENTERED,
                                         """),
                                 (event, value) -> event.equals(value) ? "ON_HOLD" : value)
                         .since("heldAt"),
-                new Comparison(INITIATIVE, Set.of(CreationAuditEvents.LAUNCH_PLANNED), List.of(), List.of("planned"), Match.COPY,
-   of("SELECT i.id AS initiative, p.planned FROM initiative i LEFT JOIN initiative_launch_plan p ON p.initiative = i.id")),
-// matched by time, so that the end of a hold without an audit entry matches nothing
+                new Comparison(
+                        INITIATIVE,
+                        Set.of(CreationAuditEvents.LAUNCH_PLANNED),
+                        List.of(),
+                        List.of("planned"),
+                        Match.COPY,
+                        of(
+                                "SELECT i.id AS initiative, p.planned FROM initiative i LEFT JOIN initiative_launch_plan p ON p.initiative = i.id")),
+                // matched by time, so that the end of a hold without an audit entry matches nothing
                 new Comparison(
                                 INITIATIVE,
                                 Set.of(SharedAuditEvents.INITIATIVE_RESUMED),

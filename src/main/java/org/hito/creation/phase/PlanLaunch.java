@@ -1,27 +1,26 @@
 package org.hito.creation.phase;
 
+import com.fasterxml.jackson.annotation.JsonAnySetter;
+import io.swagger.v3.oas.annotations.media.Schema;
+import java.time.LocalDate;
+import java.util.Map;
+import java.util.Objects;
 import org.hito.command.CommandRoute;
-import org.hito.platform.community.CommunityCalendar;
-import org.hito.platform.i18n.DateFormatter;
 import org.hito.command.ExtraKeys;
+import org.hito.command.InputCheck;
+import org.hito.command.InputCommand;
+import org.hito.command.None;
 import org.hito.form.FieldError;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.InitiativeAccess;
-import org.hito.command.InputCheck;
-import org.hito.command.InputCommand;
-import com.fasterxml.jackson.annotation.JsonAnySetter;
-import org.hito.initiative.schedule.LaunchDates;
-import java.time.LocalDate;
-import java.util.Map;
-import org.hito.command.None;
-import org.jspecify.annotations.Nullable;
-import java.util.Objects;
-import org.hito.platform.Permission;
-import org.hito.initiative.Phase;
-import org.hito.platform.problem.StateConflict;
-import org.hito.initiative.TeamRole;
 import org.hito.initiative.Milestone;
-import io.swagger.v3.oas.annotations.media.Schema;
+import org.hito.initiative.Phase;
+import org.hito.initiative.TeamRole;
+import org.hito.initiative.schedule.LaunchDates;
+import org.hito.platform.Permission;
+import org.hito.platform.community.CommunityCalendar;
+import org.hito.platform.problem.StateConflict;
+import org.jspecify.annotations.Nullable;
 
 /** The director sets the day of the launch, or lets it follow the third milestone again. */
 @CommandRoute(
@@ -34,7 +33,10 @@ public class PlanLaunch implements InputCommand<Initiative, PlanLaunch.Request, 
 
     /** @param planned null for 30 days after the third milestone */
     @Schema(name = "LaunchPlan")
-    public record Request(@Schema(format = "date") @Nullable String planned, @JsonAnySetter @Schema(hidden = true) @Nullable Map<String, @Nullable Object> others) implements ExtraKeys {}
+    public record Request(
+            @Schema(format = "date") @Nullable String planned,
+            @JsonAnySetter @Schema(hidden = true) @Nullable Map<String, @Nullable Object> others)
+            implements ExtraKeys {}
 
     private final InitiativeAccess access;
     private final PlannedDates dates;
@@ -55,15 +57,21 @@ public class PlanLaunch implements InputCommand<Initiative, PlanLaunch.Request, 
 
     @Override
     public Permission precondition(Initiative initiative) {
-        return Permission.granted().unless(!initiative.status().open() || initiative.launchedOn() != null, () -> new StateConflict("problem.launch-not-plannable"));
+        return Permission.granted()
+                .unless(
+                        !initiative.status().open() || initiative.launchedOn() != null,
+                        () -> new StateConflict("problem.launch-not-plannable"));
     }
 
     @Override
     public None execute(Initiative initiative, Request input, InputCheck check) {
-        LocalDate day = input.planned() == null || input.planned().isBlank() ? null : check.anyDay("planned", input.planned());
+        LocalDate day =
+                input.planned() == null || input.planned().isBlank() ? null : check.anyDay("planned", input.planned());
         check.validate();
         Milestone third = initiative.milestone(Phase.STRUCTURING);
-        LocalDate first = third.status().approved() || third.planned().isBefore(calendar.today()) ? calendar.today() : third.planned();
+        LocalDate first = third.status().approved() || third.planned().isBefore(calendar.today())
+                ? calendar.today()
+                : third.planned();
         if (day != null && day.isBefore(first)) {
             check.add(FieldError.notBefore("planned", first));
         }

@@ -1,22 +1,22 @@
 package org.hito.creation.phase;
 
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.function.UnaryOperator;
 import org.hito.audit.AuditEntry;
 import org.hito.audit.AuditLog;
 import org.hito.audit.AuditStream;
 import org.hito.creation.CreationAuditEvents;
 import org.hito.initiative.Initiative;
-import org.hito.initiative.schedule.LaunchDates;
-import org.jspecify.annotations.Nullable;
-import java.util.Objects;
-import java.util.function.UnaryOperator;
-import java.time.Instant;
-import java.time.LocalDate;
-import java.util.UUID;
 import org.hito.initiative.Initiatives;
 import org.hito.initiative.Phase;
+import org.hito.initiative.schedule.LaunchDates;
 import org.hito.platform.community.CommunityCalendar;
 import org.hito.workflow.engine.Processes;
 import org.hito.workflow.task.TaskOperations;
+import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
 /** Supplies the planned end of each phase, and moves the due dates and reminders that depend on it. */
@@ -32,7 +32,13 @@ public class PlannedDates {
     private final LaunchDates launches;
     private final AuditLog auditLog;
 
-    PlannedDates(Initiatives initiatives, CommunityCalendar calendar, Processes processes, TaskOperations tasks, LaunchDates launches, AuditLog auditLog) {
+    PlannedDates(
+            Initiatives initiatives,
+            CommunityCalendar calendar,
+            Processes processes,
+            TaskOperations tasks,
+            LaunchDates launches,
+            AuditLog auditLog) {
         this.initiatives = initiatives;
         this.calendar = calendar;
         this.processes = processes;
@@ -43,8 +49,10 @@ public class PlannedDates {
 
     /** The end of the day for which the milestone of a phase is planned. Before phase IV, that of the launch. */
     public Instant of(UUID initiative, Phase phase) {
-        boolean beforeLaunch = phase == Phase.IMPLEMENTATION && initiatives.get(initiative).launchedOn() == null;
-        return calendar.endOf(beforeLaunch ? launches.of(initiative).planned() : initiatives.planned(initiative, phase));
+        boolean beforeLaunch =
+                phase == Phase.IMPLEMENTATION && initiatives.get(initiative).launchedOn() == null;
+        return calendar.endOf(
+                beforeLaunch ? launches.of(initiative).planned() : initiatives.planned(initiative, phase));
     }
 
     /** @param day null to follow the third milestone again */
@@ -59,7 +67,8 @@ public class PlannedDates {
     /** Postpones a launch that would not move with the third milestone. */
     void postponeLaunch(Initiative initiative, UnaryOperator<LocalDate> later) {
         LaunchDates.LaunchDate date = launches.of(initiative.id());
-        boolean fixed = date.chosen() != null || initiative.milestone(Phase.STRUCTURING).status().approved();
+        boolean fixed = date.chosen() != null
+                || initiative.milestone(Phase.STRUCTURING).status().approved();
         LocalDate day = later.apply(date.planned());
         if (initiative.launchedOn() == null && fixed && day.isAfter(date.planned())) {
             planLaunch(initiative.id(), day);
@@ -68,7 +77,7 @@ public class PlannedDates {
 
     /** Moves a phase's tasks and reminder to its new date. */
     void reschedule(UUID initiative, Phase phase) {
-Instant due = of(initiative, phase);
+        Instant due = of(initiative, phase);
         tasks.due(PhaseModels.process(phase), initiative.toString(), due);
         processes.moveTimer(PhaseModels.process(phase), initiative.toString(), REMINDER, due);
     }

@@ -152,7 +152,7 @@ public class ReplanMilestone implements InputCommand<Initiative, ReplanMilestone
     @Transactional(propagation = Propagation.MANDATORY)
     public void afterHold(UUID id, Instant since) {
         int held = workingDays.between(since, clock.instant());
-plannedDates.postponeLaunch(initiatives.get(id), it -> workingDays.plus(it, held));
+        plannedDates.postponeLaunch(initiatives.get(id), it -> workingDays.plus(it, held));
         List<Move> moves = initiatives.change(id, it -> {
             List<Move> open = MilestonePlan.of(it.milestones()).moved(held, workingDays);
             open.forEach(move -> it.replan(move.phase(), move.to()));

@@ -1,28 +1,28 @@
 package org.hito.creation.progress;
 
 import java.time.Instant;
-import java.util.function.Predicate;
+import java.time.LocalDate;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
-import org.hito.platform.community.CommunityCalendar;
-import org.hito.initiative.schedule.DayRange;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.InitiativeStatus;
-import org.hito.initiative.schedule.LaunchDates;
-import java.util.List;
-import java.time.LocalDate;
-import java.util.Map;
-import org.hito.initiative.MilestoneStatus;
-import org.jspecify.annotations.Nullable;
-import org.hito.initiative.schedule.Outlook;
-import org.hito.initiative.Phase;
-import org.hito.initiative.schedule.PhasePace;
-import org.hito.platform.community.WorkingDays;
-import java.time.temporal.ChronoUnit;
 import org.hito.initiative.Milestone;
+import org.hito.initiative.MilestoneStatus;
+import org.hito.initiative.Phase;
+import org.hito.initiative.schedule.DayRange;
+import org.hito.initiative.schedule.LaunchDates;
 import org.hito.initiative.schedule.LaunchDates.LaunchDate;
+import org.hito.initiative.schedule.Outlook;
 import org.hito.initiative.schedule.Outlook.Basis;
 import org.hito.initiative.schedule.Outlook.Launch;
 import org.hito.initiative.schedule.Outlook.MilestoneForecast;
+import org.hito.initiative.schedule.PhasePace;
+import org.hito.platform.community.CommunityCalendar;
+import org.hito.platform.community.WorkingDays;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Forecasts the milestones and the launch of one initiative. The running phase ends as {@link PhasePace} estimates, plus the
@@ -37,16 +37,19 @@ final class Forecaster {
      * @param votes the last days of the open votes on milestones
      * @param session the day of its next session, or null if none is convened
      */
-    record Council(int votingDays, Map<Phase, LocalDate> votes, @Nullable LocalDate session) {}
+    record Council(
+            int votingDays,
+            Map<Phase, LocalDate> votes,
+            @Nullable LocalDate session) {}
 
     private final Initiative initiative;
-private final List<PhaseTimes.Hold> holds;
+    private final List<PhaseTimes.Hold> holds;
     private final CommunityCalendar calendar;
     private final WorkingDays days;
 
     Forecaster(Initiative initiative, List<PhaseTimes.Hold> holds, CommunityCalendar calendar, WorkingDays days) {
         this.initiative = initiative;
-this.holds = holds;
+        this.holds = holds;
         this.calendar = calendar;
         this.days = days;
     }
@@ -61,7 +64,8 @@ this.holds = holds;
                 launch = launch(launchDate, from);
                 from = launch.held() == null ? launch.forecast() : from;
             }
-            MilestoneForecast forecast = forecast(milestone, from, milestone.phase() == initiative.phase() ? pace : null, council);
+            MilestoneForecast forecast =
+                    forecast(milestone, from, milestone.phase() == initiative.phase() ? pace : null, council);
             milestones.add(forecast);
             from = milestone.status().approved() ? from : forecast.forecast();
         }
@@ -70,26 +74,33 @@ this.holds = holds;
 
     /** In calendar days. Phase IV begins with a launch on its derived day, so that a later one moves the last milestone. */
     int plannedLength(Phase phase) {
-        Milestone before = phase == Phase.MOBILISATION ? null : initiative.milestones().get(phase.ordinal() - 1);
+        Milestone before =
+                phase == Phase.MOBILISATION ? null : initiative.milestones().get(phase.ordinal() - 1);
         LocalDate begins = before == null || before.broughtIn() ? registered() : before.planned();
         boolean followsLaunch = phase == Phase.IMPLEMENTATION && !launchedElsewhere();
-        long length = ChronoUnit.DAYS.between(begins, initiative.milestone(phase).planned());
-if (before == null || before.status().approved()) {
-// A hold that has ended has moved this milestone, but not the day from which its phase counts.
-Instant since = before == null || before.decided() == null ? initiative.registeredAt() : before.decided();
-length -= heldDays(it -> it.ended() != null && !it.since().isBefore(since));
-}
+        long length =
+                ChronoUnit.DAYS.between(begins, initiative.milestone(phase).planned());
+        if (before == null || before.status().approved()) {
+            // A hold that has ended has moved this milestone, but not the day from which its phase counts.
+            Instant since = before == null || before.decided() == null ? initiative.registeredAt() : before.decided();
+            length -= heldDays(it -> it.ended() != null && !it.since().isBefore(since));
+        }
         return (int) Math.max(0, length - (followsLaunch ? LaunchDates.DAYS_AFTER_MILESTONE : 0));
     }
 
     /** The calendar days since then, without holds. */
     int elapsed(Instant began) {
-        return (int) Math.max(0, ChronoUnit.DAYS.between(calendar.dayOf(began), calendar.today()) - heldDays(it -> !it.since().isBefore(began)));
+        return (int) Math.max(
+                0,
+                ChronoUnit.DAYS.between(calendar.dayOf(began), calendar.today())
+                        - heldDays(it -> !it.since().isBefore(began)));
     }
 
     private long heldDays(Predicate<PhaseTimes.Hold> counted) {
-        return holds.stream().filter(counted)
-                .mapToLong(it -> ChronoUnit.DAYS.between(calendar.dayOf(it.since()), it.ended() == null ? calendar.today() : calendar.dayOf(it.ended())))
+        return holds.stream()
+                .filter(counted)
+                .mapToLong(it -> ChronoUnit.DAYS.between(
+                        calendar.dayOf(it.since()), it.ended() == null ? calendar.today() : calendar.dayOf(it.ended())))
                 .sum();
     }
 
@@ -115,7 +126,8 @@ length -= heldDays(it -> it.ended() != null && !it.since().isBefore(since));
         return new Launch(date.planned(), null, date.chosen() == null ? moved : moved.notBefore(date.planned()));
     }
 
-    private MilestoneForecast forecast(Milestone it, @Nullable DayRange from, @Nullable PhasePace pace, Council council) {
+    private MilestoneForecast forecast(
+            Milestone it, @Nullable DayRange from, @Nullable PhasePace pace, Council council) {
         if (it.status().approved()) {
             return new MilestoneForecast(it, it.decided() == null ? null : calendar.dayOf(it.decided()), null, null);
         }
@@ -126,10 +138,13 @@ length -= heldDays(it -> it.ended() != null && !it.since().isBefore(since));
             return withCouncil(it, from.earliest(), council);
         }
         if (pace == null) {
-            return new MilestoneForecast(it, null, from.map(day -> day.plusDays(plannedLength(it.phase()))), Basis.AFTER);
+            return new MilestoneForecast(
+                    it, null, from.map(day -> day.plusDays(plannedLength(it.phase()))), Basis.AFTER);
         }
-        DayRange submission = new DayRange(from.earliest().plusDays(pace.fewestDays()), from.latest().plusDays(pace.mostDays()));
-        return new MilestoneForecast(it, null, submission.map(day -> days.plus(day, council.votingDays())), Basis.STEPS);
+        DayRange submission = new DayRange(
+                from.earliest().plusDays(pace.fewestDays()), from.latest().plusDays(pace.mostDays()));
+        return new MilestoneForecast(
+                it, null, submission.map(day -> days.plus(day, council.votingDays())), Basis.STEPS);
     }
 
     private static MilestoneForecast withCouncil(Milestone it, LocalDate from, Council council) {

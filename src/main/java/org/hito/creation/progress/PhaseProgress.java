@@ -1,11 +1,11 @@
 package org.hito.creation.progress;
 
-import org.hito.workflow.teamwork.Todo;
 import java.util.List;
 import java.util.Optional;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.Milestone;
 import org.hito.initiative.Phase;
+import org.hito.workflow.teamwork.Todo;
 
 /** The steps of one phase of an initiative, in the model that it runs on or would start with. */
 record PhaseProgress(Initiative initiative, Phase phase, String definition, List<PhaseStep> steps) {
@@ -22,7 +22,8 @@ record PhaseProgress(Initiative initiative, Phase phase, String definition, List
     int written(List<Todo> todos) {
         return (int) steps.stream()
                 .filter(it -> it.kind() == PhaseStep.Kind.REQUIRED && it.isPending() && !it.isRepeated())
-                .filter(it -> todos.stream().anyMatch(todo -> todo.done() && it.form().equals(todo.step())))
+                .filter(it ->
+                        todos.stream().anyMatch(todo -> todo.done() && it.form().equals(todo.step())))
                 .count();
     }
 

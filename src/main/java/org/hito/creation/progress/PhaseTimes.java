@@ -1,22 +1,18 @@
 package org.hito.creation.progress;
 
-import java.util.Collection;
-import org.jspecify.annotations.Nullable;
-import org.hito.platform.AsOfTime;
-import java.time.Clock;
-import java.util.stream.Collectors;
-import org.springframework.stereotype.Component;
 import java.time.Instant;
-import org.springframework.jdbc.core.simple.JdbcClient;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.hito.initiative.Phase;
 import org.hito.platform.RequestCache;
 import org.hito.platform.sql.Rows;
-import java.util.stream.Stream;
-import java.util.UUID;
-import java.sql.Timestamp;
+import org.jspecify.annotations.Nullable;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Component;
 
 /** Reads how long phases usually take, in calendar days and without holds, and when initiatives were on hold. */
 @Component
@@ -46,7 +42,7 @@ class PhaseTimes {
     private record Usual(Phase phase, int days) {}
 
     /** @param ended null while it lasts */
-record Hold(UUID initiative, Instant since, @Nullable Instant ended) {}
+    record Hold(UUID initiative, Instant since, @Nullable Instant ended) {}
 
     private final JdbcClient jdbc;
 
@@ -56,18 +52,26 @@ record Hold(UUID initiative, Instant since, @Nullable Instant ended) {}
 
     /** The median length of each phase that enough initiatives have completed. */
     Map<Phase, Integer> usual() {
-        return RequestCache.read(new UsualKey(), () -> jdbc.sql(USUAL)
-                .param("phases", Stream.of(Phase.values()).map(Phase::name).toArray(String[]::new))
-                .query(Rows.of(Usual.class))
-                .list().stream()
-                .collect(Collectors.toMap(Usual::phase, Usual::days)));
+        return RequestCache.read(
+                new UsualKey(),
+                () -> jdbc
+                        .sql(USUAL)
+                        .param(
+                                "phases",
+                                Stream.of(Phase.values()).map(Phase::name).toArray(String[]::new))
+                        .query(Rows.of(Usual.class))
+                        .list()
+                        .stream()
+                        .collect(Collectors.toMap(Usual::phase, Usual::days)));
     }
 
     Map<UUID, List<Hold>> holds(Collection<UUID> initiatives) {
-        return jdbc.sql("SELECT initiative, since, ended FROM creation_hold WHERE initiative = ANY (?)")
+        return jdbc
+                .sql("SELECT initiative, since, ended FROM creation_hold WHERE initiative = ANY (?)")
                 .param(initiatives.toArray(UUID[]::new))
                 .query(Rows.of(Hold.class))
-                .list().stream()
+                .list()
+                .stream()
                 .collect(Collectors.groupingBy(Hold::initiative));
     }
 }

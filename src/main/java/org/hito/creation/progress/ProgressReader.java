@@ -63,7 +63,8 @@ class ProgressReader {
         /** When the first task of the running phase opened. */
         Instant began(Initiative initiative) {
             return tasksByKey.getOrDefault(initiative.id().toString(), List.of()).stream()
-                    .filter(it -> phaseOf(it) == initiative.phase() && !it.process().equals(PhaseModels.LIFECYCLE))
+                    .filter(it ->
+                            phaseOf(it) == initiative.phase() && !it.process().equals(PhaseModels.LIFECYCLE))
                     .map(TaskRow::created)
                     .findFirst()
                     .orElse(initiative.registeredAt());

@@ -75,7 +75,9 @@ public record CalendarItem(
     /** The kind of entry, in the order in which entries are listed within a day. */
     public enum Kind {
         SESSION,
-        MILESTONE, LAUNCH, VOTE,
+        MILESTONE,
+        LAUNCH,
+        VOTE,
         CONDITION,
         REVIEW,
         /** A {@link Deadline}, which names its own kind. */

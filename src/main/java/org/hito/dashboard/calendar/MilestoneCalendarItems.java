@@ -1,6 +1,5 @@
 package org.hito.dashboard.calendar;
 
-import org.hito.initiative.schedule.LaunchDates;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.UUID;
@@ -8,6 +7,7 @@ import java.util.stream.Stream;
 import org.hito.dashboard.calendar.CalendarItem.Kind;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.Phase;
+import org.hito.initiative.schedule.LaunchDates;
 import org.hito.platform.community.CommunityCalendar;
 import org.hito.platform.sql.Rows;
 import org.jspecify.annotations.Nullable;
@@ -51,7 +51,8 @@ class MilestoneCalendarItems {
                 ELSE i.launched_on >= (i.registered_at AT TIME ZONE :zone)::date END AND %s)
             SELECT l.* FROM %s CROSS JOIN LATERAL (
               SELECT * FROM launch WHERE day BETWEEN span.first AND span.last ORDER BY day, initiative LIMIT :most) l
-            """.formatted(LaunchDates.ALL, InitiativeAccess.SEES_ANY + " AND " + InitiativeAccess.SEEN, CalendarQuery.SPANS);
+            """.formatted(
+                    LaunchDates.ALL, InitiativeAccess.SEES_ANY + " AND " + InitiativeAccess.SEEN, CalendarQuery.SPANS);
 
     record LaunchDay(UUID initiative, String name, LocalDate day, boolean held, boolean onHold) {}
 
@@ -95,13 +96,24 @@ class MilestoneCalendarItems {
     }
 
     private Stream<CalendarItem> launches(CalendarQuery days) {
-        
-        return days.bind(access.bind(jdbc.sql(LAUNCHES)), calendar)
+
+        return days
+                .bind(access.bind(jdbc.sql(LAUNCHES)), calendar)
                 .param("zone", calendar.zone().getId())
                 .query(Rows.of(LaunchDay.class))
-                .list().stream()
-                .map(it -> new CalendarItem(Kind.LAUNCH, "launch-" + it.initiative(), it.day(), null, null, it.name(),
-                        "/initiatives/" + it.initiative(), it.held(), null, it.onHold()));
+                .list()
+                .stream()
+                .map(it -> new CalendarItem(
+                        Kind.LAUNCH,
+                        "launch-" + it.initiative(),
+                        it.day(),
+                        null,
+                        null,
+                        it.name(),
+                        "/initiatives/" + it.initiative(),
+                        it.held(),
+                        null,
+                        it.onHold()));
     }
 
     private CalendarItem toEntry(Day it) {

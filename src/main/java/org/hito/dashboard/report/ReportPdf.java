@@ -1,8 +1,5 @@
 package org.hito.dashboard.report;
 
-import org.hito.initiative.schedule.DayRange;
-import java.util.Objects;
-import org.hito.initiative.schedule.Outlook;
 import static org.hito.dashboard.report.ReportRows.row;
 import static org.hito.dashboard.report.ReportRows.rows;
 
@@ -11,11 +8,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hito.dashboard.goal.GoalProgress;
 import org.hito.identity.community.Logos;
+import org.hito.initiative.schedule.DayRange;
+import org.hito.initiative.schedule.Outlook;
 import org.hito.platform.community.CommunityCalendar;
 import org.hito.platform.community.CommunityProfile;
 import org.hito.platform.print.PdfPrinter;
@@ -125,7 +125,7 @@ public class ReportPdf {
         achievements.table(report.achievements()).ifPresent(tables::add);
         tables.addAll(funding.coverage(summary));
         tables.add(statuses(summary));
-tables.add(lateLaunches(summary));
+        tables.add(lateLaunches(summary));
         tables.add(pending(summary));
         tables.add(funding.totals(
                 chapters.title(ReportSection.YEAR_MONEY, report), ReportSection.YEAR_MONEY, summary.yearTotals()));
@@ -164,12 +164,15 @@ tables.add(lateLaunches(summary));
     }
 
     private ReportTable lateLaunches(ExecutiveSummary summary) {
-        return text.table(text.get("report.late-launches"), List.of("initiative", "planned", "earliest", "latest"),
+        return text.table(
+                text.get("report.late-launches"),
+                List.of("initiative", "planned", "earliest", "latest"),
                 rows(summary.lateLaunches(), it -> {
                     Outlook.Launch launch = it.outlook().launch();
                     DayRange forecast = Objects.requireNonNull(launch.forecast());
                     return row(it.initiative().name(), launch.planned(), forecast.earliest(), forecast.latest());
-                }), "");
+                }),
+                "");
     }
 
     private ReportTable pending(ExecutiveSummary summary) {

@@ -11,14 +11,14 @@ import java.util.function.Function;
 import org.hito.council.item.ItemTitles;
 import org.hito.dashboard.MilestoneSlippage;
 import org.hito.dashboard.status.Health;
-import org.hito.initiative.schedule.Outlook.Basis;
-import org.hito.initiative.schedule.Outlook.MilestoneForecast;
 import org.hito.dashboard.timeline.Timeline;
 import org.hito.finance.totals.BudgetLineTotal;
 import org.hito.initiative.Phase;
 import org.hito.initiative.closure.ClosureOutcomes;
 import org.hito.initiative.list.InitiativeList;
 import org.hito.initiative.schedule.MilestonePlan.Move;
+import org.hito.initiative.schedule.Outlook.Basis;
+import org.hito.initiative.schedule.Outlook.MilestoneForecast;
 import org.hito.operation.plan.YearAction;
 import org.hito.operation.year.RunningYear;
 import org.hito.organisation.register.FirmSize;
@@ -141,7 +141,8 @@ class ReportRows {
         InitiativeList.Row initiative = line.initiative();
         List<Object> cells = new ArrayList<>(row(initiative.reference(), text.stage(initiative)));
         MilestoneForecast next = line.outlook().next();
-if (next == null) { cells.addAll(row(null, null, null, null, null, null));
+        if (next == null) {
+            cells.addAll(row(null, null, null, null, null, null));
         } else {
             Phase phase = next.milestone().phase();
             Move move = milestoneSlippage.of(initiative, phase);

@@ -1,7 +1,5 @@
 package org.hito.dashboard.status;
 
-import org.hito.initiative.schedule.DayRange;
-import org.hito.initiative.schedule.Outlook.MilestoneForecast;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,6 +13,8 @@ import org.hito.finance.totals.YearGap;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.InitiativeStatus;
 import org.hito.initiative.Phase;
+import org.hito.initiative.schedule.DayRange;
+import org.hito.initiative.schedule.Outlook.MilestoneForecast;
 import org.hito.operation.plan.YearAction;
 import org.hito.operation.year.OperatingYear;
 import org.hito.project.register.RunningProject;
@@ -46,7 +46,7 @@ final class AlertFinder {
         }
         AlertFinder finder = new AlertFinder(facts, today);
         finder.checkMilestone(facts.initiative());
-Optional.ofNullable(facts.next()).ifPresent(finder::checkForecast);
+        Optional.ofNullable(facts.next()).ifPresent(finder::checkForecast);
         if (facts.initiative().status() != InitiativeStatus.ON_HOLD) {
             facts.votes().forEach(finder::checkVote);
         }
@@ -81,8 +81,14 @@ Optional.ofNullable(facts.next()).ifPresent(finder::checkForecast);
     private void checkForecast(MilestoneForecast next) {
         DayRange forecast = next.forecast();
         if (forecast != null && next.daysLate() > 0) {
-            add(Signal.MILESTONE_EXPECTED_LATE, (int) next.daysLate(), AlertVisibility.INITIATIVE, facts.url() + "#forecast",
-                    next.milestone().phase(), forecast.earliest(), next.milestone().planned());
+            add(
+                    Signal.MILESTONE_EXPECTED_LATE,
+                    (int) next.daysLate(),
+                    AlertVisibility.INITIATIVE,
+                    facts.url() + "#forecast",
+                    next.milestone().phase(),
+                    forecast.earliest(),
+                    next.milestone().planned());
         }
     }
 

@@ -28,6 +28,7 @@ public record DatedFacts(
                 recorded ? facts.projects() : List.of(),
                 recorded ? facts.tasks() : List.of(),
                 recorded ? facts.votes() : List.of(),
-                recorded ? facts.moves() : DateMoves.Moves.NONE, recorded ? facts.next() : null);
+                recorded ? facts.moves() : DateMoves.Moves.NONE,
+                recorded ? facts.next() : null);
     }
 }

@@ -1,6 +1,5 @@
 package org.hito.dashboard.status;
 
-import org.hito.initiative.schedule.Outlook.MilestoneForecast;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Objects;
@@ -8,6 +7,7 @@ import org.hito.council.round.matter.StalledVotes.StalledVote;
 import org.hito.finance.totals.FundingSummary;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.schedule.DateMoves;
+import org.hito.initiative.schedule.Outlook.MilestoneForecast;
 import org.hito.operation.plan.YearAction;
 import org.hito.operation.year.RunningYear;
 import org.hito.operation.year.YearStatus;
@@ -30,7 +30,8 @@ record StatusFacts(
         List<RunningProject> projects,
         List<OverdueTask> tasks,
         List<Vote> votes,
-        DateMoves.Moves moves, @Nullable MilestoneForecast next) {
+        DateMoves.Moves moves,
+        @Nullable MilestoneForecast next) {
 
     /** @param day of the first lapse or, for an adjourned matter, the last day for taking it up again */
     record Vote(StalledVote matter, LocalDate day) {}

@@ -1,15 +1,12 @@
 package org.hito.dashboard.status;
 
-import org.hito.initiative.InitiativeStatus;
-import java.util.Optional;
-import org.hito.initiative.schedule.Outlook;
-import org.hito.initiative.schedule.Outlooks;
 import static java.util.stream.Collectors.groupingBy;
 
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.UUID;
 import org.hito.council.round.matter.StalledVotes;
 import org.hito.council.round.matter.StalledVotes.StalledVote;
@@ -18,7 +15,10 @@ import org.hito.dashboard.status.StatusFacts.Vote;
 import org.hito.finance.totals.FundingPeriods;
 import org.hito.finance.totals.FundingSummary;
 import org.hito.initiative.Initiative;
+import org.hito.initiative.InitiativeStatus;
 import org.hito.initiative.schedule.DateMoves;
+import org.hito.initiative.schedule.Outlook;
+import org.hito.initiative.schedule.Outlooks;
 import org.hito.operation.year.RunningYear;
 import org.hito.operation.year.RunningYears;
 import org.hito.platform.RequestCache;
@@ -57,7 +57,8 @@ class StatusFactsLoader {
             CommunityCalendar calendar,
             StalledVotes votes,
             Escalations escalations,
-            DateMoves moves, Outlooks outlooks) {
+            DateMoves moves,
+            Outlooks outlooks) {
         this.years = years;
         this.indicators = indicators;
         this.funding = funding;
@@ -94,7 +95,9 @@ class StatusFactsLoader {
                 .map(this::vote)
                 .collect(groupingBy(it -> it.matter().initiative()));
         Map<UUID, DateMoves.Moves> movesOf = moves.inAll(open);
-Map<UUID, Outlook> outlookOf = outlooks.of(initiatives.stream().filter(it -> it.status() == InitiativeStatus.IN_CREATION).toList());
+        Map<UUID, Outlook> outlookOf = outlooks.of(initiatives.stream()
+                .filter(it -> it.status() == InitiativeStatus.IN_CREATION)
+                .toList());
         return initiatives.stream()
                 .map(it -> new StatusFacts(
                         it,
@@ -104,7 +107,10 @@ Map<UUID, Outlook> outlookOf = outlooks.of(initiatives.stream().filter(it -> it.
                         projectsOf.getOrDefault(it.id(), List.of()),
                         tasksOf.getOrDefault(it.id(), List.of()),
                         votesOf.getOrDefault(it.id(), List.of()),
-                        movesOf.getOrDefault(it.id(), DateMoves.Moves.NONE), Optional.ofNullable(outlookOf.get(it.id())).map(Outlook::next).orElse(null)))
+                        movesOf.getOrDefault(it.id(), DateMoves.Moves.NONE),
+                        Optional.ofNullable(outlookOf.get(it.id()))
+                                .map(Outlook::next)
+                                .orElse(null)))
                 .toList();
     }
 

@@ -1,12 +1,9 @@
 package org.hito.dashboard.timeline;
 
-import java.time.Instant;
-import java.util.Optional;
-import org.hito.workflow.teamwork.StepTodos;
-import org.hito.workflow.teamwork.Todo;
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.toSet;
 
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -15,6 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Stream;
@@ -32,6 +30,8 @@ import org.hito.workflow.task.TaskCaptions;
 import org.hito.workflow.task.TaskCaptions.TaskCaption;
 import org.hito.workflow.task.TaskNames;
 import org.hito.workflow.task.TaskRow;
+import org.hito.workflow.teamwork.StepTodos;
+import org.hito.workflow.teamwork.Todo;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
@@ -43,9 +43,9 @@ import org.springframework.stereotype.Component;
 class PendingWorkFinder {
 
     /** The rank of a vote, and of a matter that waits for a council without a task. */
-private static final int WITH_COUNCIL = 1;
+    private static final int WITH_COUNCIL = 1;
 
-private record Found(int rank, @Nullable UUID initiative, Set<UUID> people, PendingWorkItem waiting) {}
+    private record Found(int rank, @Nullable UUID initiative, Set<UUID> people, PendingWorkItem waiting) {}
 
     private final TaskNames names;
     private final TaskCaptions captions;
@@ -65,7 +65,8 @@ private record Found(int rank, @Nullable UUID initiative, Set<UUID> people, Pend
             ItemTitles titles,
             People people,
             CommunityCalendar calendar,
-            OpenStepLabels labels, StepTodos todos) {
+            OpenStepLabels labels,
+            StepTodos todos) {
         this.names = names;
         this.captions = captions;
         this.taskAssigneeFinder = taskAssigneeFinder;
@@ -86,7 +87,8 @@ private record Found(int rank, @Nullable UUID initiative, Set<UUID> people, Pend
      */
     Map<UUID, List<PendingWorkItem>> of(List<TaskRow> open, Collection<UUID> initiatives, int most) {
         Map<UUID, List<List<TaskRow>>> tasks = groupByRound(open).stream()
-                .sorted(Comparator.comparing((List<TaskRow> rows) -> most == 1 ? rank(rows.get(0)) : 0).thenComparing(rows -> rows.get(0).created()))
+                .sorted(Comparator.comparing((List<TaskRow> rows) -> most == 1 ? rank(rows.get(0)) : 0)
+                        .thenComparing(rows -> rows.get(0).created()))
                 .collect(groupingBy(rows -> Objects.requireNonNull(rows.get(0).initiative())));
         List<List<TaskRow>> oldest =
                 tasks.values().stream().flatMap(it -> it.stream().limit(most)).toList();
@@ -96,7 +98,8 @@ private record Found(int rank, @Nullable UUID initiative, Set<UUID> people, Pend
                 people.all(found.stream().flatMap(it -> it.people().stream()).collect(toSet()));
         Map<UUID, List<PendingWorkItem>> waits = new HashMap<>();
         found.stream()
-                .sorted(Comparator.comparing((Found it) -> most == 1 ? it.rank() : 0).thenComparing(it -> it.waiting().since()))
+                .sorted(Comparator.comparing((Found it) -> most == 1 ? it.rank() : 0)
+                        .thenComparing(it -> it.waiting().since()))
                 .collect(groupingBy(it -> Objects.requireNonNull(it.initiative())))
                 .forEach((initiative, its) -> {
                     List<PendingWorkItem> longest = its.stream()
@@ -129,20 +132,34 @@ private record Found(int rank, @Nullable UUID initiative, Set<UUID> people, Pend
                 captions.of(together.stream().map(rows -> rows.get(0)).toList());
         Map<String, Set<UUID>> who =
                 taskAssigneeFinder.of(together.stream().flatMap(List::stream).toList());
-        List<Todo> assigned = together.isEmpty() ? List.of() : todos.in(together.stream().map(it -> it.get(0).initiative()).collect(toSet()));
-        return together.stream().map(rows -> {
-            TaskRow row = rows.get(0);
-            // An assigned step waits for its writer, and is due on her day.
-            Optional<Todo> todo = assigned.stream()
-                    .filter(it -> !it.done() && it.initiative().equals(row.initiative()) && row.form().equals(it.step()))
-                    .findFirst();
-            Set<UUID> people = todo.map(it -> Set.of(it.assignee())).orElseGet(() -> rows.stream()
-                    .flatMap(it -> who.getOrDefault(it.id(), Set.of()).stream())
-                    .collect(toSet()));
-            Instant due = todo.map(it -> calendar.endOf(it.due())).orElse(row.due());
-            String what = label(names.of(row), titles.say(Objects.requireNonNull(about.get(row.id())).textInInitiative()));
-            return new Found(rank(row), row.initiative(), people, new PendingWorkItem(what, List.of(), row.created(), row.held() ? null : due));
-        }).toList();
+        List<Todo> assigned = together.isEmpty()
+                ? List.of()
+                : todos.in(together.stream().map(it -> it.get(0).initiative()).collect(toSet()));
+        return together.stream()
+                .map(rows -> {
+                    TaskRow row = rows.get(0);
+                    // An assigned step waits for its writer, and is due on her day.
+                    Optional<Todo> todo = assigned.stream()
+                            .filter(it -> !it.done()
+                                    && it.initiative().equals(row.initiative())
+                                    && row.form().equals(it.step()))
+                            .findFirst();
+                    Set<UUID> people = todo.map(it -> Set.of(it.assignee()))
+                            .orElseGet(() -> rows.stream()
+                                    .flatMap(it -> who.getOrDefault(it.id(), Set.of()).stream())
+                                    .collect(toSet()));
+                    Instant due = todo.map(it -> calendar.endOf(it.due())).orElse(row.due());
+                    String what = label(
+                            names.of(row),
+                            titles.say(
+                                    Objects.requireNonNull(about.get(row.id())).textInInitiative()));
+                    return new Found(
+                            rank(row),
+                            row.initiative(),
+                            people,
+                            new PendingWorkItem(what, List.of(), row.created(), row.held() ? null : due));
+                })
+                .toList();
     }
 
     private static String label(String name, String about) {
@@ -153,7 +170,9 @@ private record Found(int rank, @Nullable UUID initiative, Set<UUID> people, Pend
         Map<OpenItemFinder.OpenItem, Escalation> first = new LinkedHashMap<>();
         escalations.in(initiatives).forEach(it -> first.putIfAbsent(it.left(), it));
         return first.values().stream()
-                .map(it -> new Found(WITH_COUNCIL, it.left().initiative(),
+                .map(it -> new Found(
+                        WITH_COUNCIL,
+                        it.left().initiative(),
                         it.people(),
                         new PendingWorkItem(
                                 label(

@@ -1,12 +1,9 @@
 package org.hito.dashboard.timeline;
 
-import org.hito.initiative.schedule.Outlook;
-import org.hito.initiative.schedule.Outlooks;
 import static java.util.stream.Collectors.toMap;
 import static java.util.stream.Collectors.toSet;
 
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -21,8 +18,6 @@ import org.hito.council.round.RoundList.Open;
 import org.hito.dashboard.DelayCalculator;
 import org.hito.dashboard.status.Health;
 import org.hito.dashboard.status.InitiativeHealth;
-
-
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
 import org.hito.identity.Role;
@@ -31,6 +26,8 @@ import org.hito.initiative.Initiatives;
 import org.hito.initiative.Team;
 import org.hito.initiative.list.InitiativeList;
 import org.hito.initiative.list.InitiativeList.Row;
+import org.hito.initiative.schedule.Outlook;
+import org.hito.initiative.schedule.Outlooks;
 import org.hito.platform.sql.PageOf;
 import org.hito.workflow.task.TaskOperations;
 import org.hito.workflow.task.TaskRow;
@@ -47,14 +44,15 @@ public class Timeline {
      *
      * @param lateBy working days since the planned end of the current phase; 0 if it is not late or is on hold
      * @param waiting the pending work, oldest first
-     
+     *
      * @param council the deciding council; null if the initiative is closed or has none
      */
     public record Line(
             Row initiative,
             int lateBy,
-            Outlook outlook, List<PendingWorkItem> waiting,
-            
+            Outlook outlook,
+            List<PendingWorkItem> waiting,
+
             Health health,
             @Nullable Council council) {
 
@@ -85,7 +83,8 @@ public class Timeline {
 
     Timeline(
             InitiativeList initiatives,
-            Outlooks outlooks, PendingWorkFinder pendingWorkFinder,
+            Outlooks outlooks,
+            PendingWorkFinder pendingWorkFinder,
             InitiativeHealth health,
             TaskOperations tasks,
             RoundList rounds,
@@ -147,7 +146,7 @@ public class Timeline {
         Map<UUID, Health> healthOf = health.of(ids);
         Map<UUID, Council> councils = councils(rows);
         Map<UUID, Outlook> outlookOf = outlooks.of(initiativeRegister.all(ids));
-return rows.stream()
+        return rows.stream()
                 .filter(it -> healthOf.containsKey(it.id()))
                 .map(it -> new Line(
                         it,

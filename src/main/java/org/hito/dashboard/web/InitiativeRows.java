@@ -1,23 +1,21 @@
 package org.hito.dashboard.web;
 
-import org.hito.initiative.Initiatives;
 import java.time.LocalDate;
-import org.hito.initiative.schedule.Outlook;
-import org.hito.initiative.schedule.Outlooks;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.stream.Stream;
-import org.hito.creation.progress.StepCount;
-
 import org.hito.dashboard.DelayCalculator;
 import org.hito.dashboard.status.Health;
 import org.hito.dashboard.status.InitiativeHealth;
 import org.hito.dashboard.status.Level;
+import org.hito.initiative.Initiatives;
 import org.hito.initiative.list.InitiativeList;
 import org.hito.initiative.page.InitiativeFrames;
 import org.hito.initiative.page.PhaseProgressLine;
+import org.hito.initiative.schedule.Outlook;
+import org.hito.initiative.schedule.Outlooks;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
@@ -41,13 +39,19 @@ class InitiativeRows {
             return new Line(row, null, null, 0, null);
         }
 
-        Line with(@Nullable Outlook dates) { return new Line(row, phases, health, lateBy, dates);
+        Line with(@Nullable Outlook dates) {
+            return new Line(row, phases, health, lateBy, dates);
         }
 
         /** The day of the launch, or else the middle of its forecast. */
-        @Nullable LocalDate launch() {
+        @Nullable
+        LocalDate launch() {
             Outlook.Launch launch = outlook == null ? null : outlook.launch();
-            return launch == null ? null : launch.forecast() == null ? launch.held() : launch.forecast().middle();
+            return launch == null
+                    ? null
+                    : launch.forecast() == null
+                            ? launch.held()
+                            : launch.forecast().middle();
         }
 
         public Level level() {
@@ -70,15 +74,19 @@ class InitiativeRows {
     private final InitiativeFrames frames;
     private final DelayCalculator delayCalculator;
     private final Initiatives initiatives;
-private final Outlooks outlooks;
+    private final Outlooks outlooks;
 
     InitiativeRows(
-            InitiativeHealth health, InitiativeFrames frames, DelayCalculator delayCalculator, Initiatives initiatives, Outlooks outlooks) {
+            InitiativeHealth health,
+            InitiativeFrames frames,
+            DelayCalculator delayCalculator,
+            Initiatives initiatives,
+            Outlooks outlooks) {
         this.health = health;
         this.frames = frames;
         this.delayCalculator = delayCalculator;
         this.initiatives = initiatives;
-this.outlooks = outlooks;
+        this.outlooks = outlooks;
     }
 
     List<Line> of(List<InitiativeList.Row> rows) {
@@ -92,11 +100,9 @@ this.outlooks = outlooks;
     }
 
     /** Also has the steps and the expected dates. */
-List<Line> withOutlook(List<InitiativeList.Row> rows) {
+    List<Line> withOutlook(List<InitiativeList.Row> rows) {
         Map<UUID, Outlook> dates = outlooks.of(initiatives.all(readable(rows)));
-        return of(rows).stream()
-                .map(it -> it.with(dates.get(it.row().id())))
-                .toList();
+        return of(rows).stream().map(it -> it.with(dates.get(it.row().id()))).toList();
     }
 
     private static List<UUID> readable(List<InitiativeList.Row> rows) {

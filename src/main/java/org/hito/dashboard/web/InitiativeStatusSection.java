@@ -1,6 +1,5 @@
 package org.hito.dashboard.web;
 
-import org.hito.initiative.schedule.Outlooks;
 import java.util.List;
 import org.hito.dashboard.OperatingSummary;
 import org.hito.dashboard.status.Health;
@@ -12,6 +11,7 @@ import org.hito.finance.totals.FundingPeriods;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.schedule.DateMove;
 import org.hito.initiative.schedule.DateMoves;
+import org.hito.initiative.schedule.Outlooks;
 import org.hito.operation.plan.YearAction;
 import org.hito.operation.year.RunningYear;
 import org.hito.operation.year.YearStatus;
@@ -35,7 +35,8 @@ class InitiativeStatusSection {
     private final StatusMarks marks;
 
     InitiativeStatusSection(
-            InitiativeHealth health, Outlooks outlooks,
+            InitiativeHealth health,
+            Outlooks outlooks,
             OperatingSummary operating,
             DateFormatter dateFormatter,
             FundingPeriods periods,
@@ -53,7 +54,7 @@ class InitiativeStatusSection {
     void addTo(Model model, Initiative initiative) {
         Health status = health.of(initiative.id());
         model.addAttribute("health", status);
-model.addAttribute("outlook", outlooks.of(initiative));
+        model.addAttribute("outlook", outlooks.of(initiative));
         model.addAttribute("today", dateFormatter.today());
         var operation = operating.of(initiative);
         model.addAttribute("operating", operation.orElse(null));

@@ -79,8 +79,9 @@ class InitiativesPage {
         Column<Line> phase = list.label(
                         "phase", Phase.class, it -> it.row().whole() ? it.row().phase() : null)
                 .drawnBy("dashboard/initiatives :: phase");
-        Column<Line> launch = list.date("launch", Line::launch).heading("forecast.launch").drawnBy("dashboard/initiatives :: launch");
-Column<Line> director = list.text(
+        Column<Line> launch =
+                list.date("launch", Line::launch).heading("forecast.launch").drawnBy("dashboard/initiatives :: launch");
+        Column<Line> director = list.text(
                         "director",
                         it -> it.row().whole() ? it.row().leader() : null,
                         InitiativeList.DirectorNames::director)

@@ -1,9 +1,9 @@
 package org.hito.initiative.schedule;
 
-import java.time.LocalDate;
-import java.util.function.UnaryOperator;
 import io.swagger.v3.oas.annotations.media.Schema;
+import java.time.LocalDate;
 import java.time.temporal.ChronoUnit;
+import java.util.function.UnaryOperator;
 
 /** The days between which something is expected, both included. */
 @Schema(name = "Forecast")

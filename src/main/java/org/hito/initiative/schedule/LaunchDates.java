@@ -1,14 +1,15 @@
 package org.hito.initiative.schedule;
 
-import java.util.Collection;
-import org.hito.platform.community.CommunityCalendar;
-import org.springframework.stereotype.Component;
-import org.springframework.jdbc.core.simple.JdbcClient;
-import java.util.List;
 import java.time.LocalDate;
-import org.jspecify.annotations.Nullable;
-import org.hito.platform.sql.Rows;
+import java.util.Collection;
+import java.util.List;
 import java.util.UUID;
+import org.hito.platform.community.CommunityCalendar;
+import org.hito.platform.sql.Rows;
+import org.jspecify.annotations.Nullable;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Component;
+
 /** The planned day of a launch: the director's, or else 30 days after the third milestone. It is never before that milestone. */
 @Component
 public class LaunchDates {
@@ -29,7 +30,8 @@ public class LaunchDates {
             """.formatted(DAYS_AFTER_MILESTONE);
 
     /** @param chosen the day that the director has set, or null */
-    public record LaunchDate(UUID initiative, LocalDate planned, @Nullable LocalDate chosen) {}
+    public record LaunchDate(
+            UUID initiative, LocalDate planned, @Nullable LocalDate chosen) {}
 
     private final JdbcClient jdbc;
     private final CommunityCalendar calendar;

@@ -1,11 +1,11 @@
 package org.hito.initiative.schedule;
 
-import java.util.List;
-import java.time.LocalDate;
-import org.jspecify.annotations.Nullable;
-import org.hito.initiative.Phase;
 import io.swagger.v3.oas.annotations.media.Schema;
+import java.time.LocalDate;
+import java.util.List;
 import org.hito.initiative.Milestone;
+import org.hito.initiative.Phase;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An initiative's progress and its planned and expected dates. It is the same for every reader.
@@ -13,7 +13,10 @@ import org.hito.initiative.Milestone;
  * @param milestones all four, in order
  * @param pace null unless a phase is running
  */
-public record Outlook(List<MilestoneForecast> milestones, Launch launch, @Nullable PhasePace pace) {
+public record Outlook(
+        List<MilestoneForecast> milestones,
+        Launch launch,
+        @Nullable PhasePace pace) {
 
     /** The reason for a forecast, or for its absence. Each constant has a translated explanation. */
     public enum Basis {
@@ -31,7 +34,11 @@ public record Outlook(List<MilestoneForecast> milestones, Launch launch, @Nullab
      *     with no convened session
      * @param why null if it is reached, or the initiative is closed
      */
-    public record MilestoneForecast(Milestone milestone, @Nullable LocalDate reached, @Nullable DayRange forecast, @Nullable Basis why) {
+    public record MilestoneForecast(
+            Milestone milestone,
+            @Nullable LocalDate reached,
+            @Nullable DayRange forecast,
+            @Nullable Basis why) {
 
         public @Nullable LocalDate expected() {
             return forecast == null ? null : forecast.middle();
@@ -48,7 +55,10 @@ public record Outlook(List<MilestoneForecast> milestones, Launch launch, @Nullab
      * @param forecast null once it has taken place, and if the third milestone has none
      */
     @Schema(name = "InitiativeLaunch")
-    public record Launch(@Nullable LocalDate planned, @Nullable LocalDate held, @Nullable DayRange forecast) {
+    public record Launch(
+            @Nullable LocalDate planned,
+            @Nullable LocalDate held,
+            @Nullable DayRange forecast) {
 
         public long daysLate() {
             return forecast == null || planned == null ? 0 : forecast.daysAfter(planned);
@@ -66,6 +76,8 @@ public record Outlook(List<MilestoneForecast> milestones, Launch launch, @Nullab
 
     /** Whether the third milestone is approved, and the launch has not taken place. */
     public boolean awaitsLaunch() {
-        return launch.held() == null && next() != null && of(Phase.STRUCTURING).milestone().status().approved();
+        return launch.held() == null
+                && next() != null
+                && of(Phase.STRUCTURING).milestone().status().approved();
     }
 }

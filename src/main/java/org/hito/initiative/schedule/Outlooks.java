@@ -1,10 +1,11 @@
 package org.hito.initiative.schedule;
 
-import org.hito.initiative.Initiative;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
+import org.hito.initiative.Initiative;
+
 /** The one source of an initiative's progress and expected dates. Callers check that the user sees more than its name. */
 public interface Outlooks {
 

@@ -1,7 +1,8 @@
 package org.hito.initiative.schedule;
 
-import org.jspecify.annotations.Nullable;
 import java.util.stream.DoubleStream;
+import org.jspecify.annotations.Nullable;
+
 /**
  * How far a running phase has come, and how many more calendar days that implies until it is submitted. There are two
  * estimates: by the phase's length, and by its own pace.
@@ -12,7 +13,13 @@ import java.util.stream.DoubleStream;
  * @param planned its planned length in days
  * @param usual the median length of this phase in other initiatives; null if too few have completed it
  */
-public record PhasePace(int done, int written, int total, int elapsed, int planned, @Nullable Integer usual) {
+public record PhasePace(
+        int done,
+        int written,
+        int total,
+        int elapsed,
+        int planned,
+        @Nullable Integer usual) {
 
     private static final int STEPS_FOR_A_PACE = 2;
 
@@ -47,6 +54,8 @@ public record PhasePace(int done, int written, int total, int elapsed, int plann
     private DoubleStream estimates(int finished) {
         double byLength = (double) length() * (steps() - finished) / steps();
         int counted = Math.max(1, finished);
-        return hasPace() ? DoubleStream.of(byLength, (double) elapsed * (steps() - counted) / counted) : DoubleStream.of(byLength);
+        return hasPace()
+                ? DoubleStream.of(byLength, (double) elapsed * (steps() - counted) / counted)
+                : DoubleStream.of(byLength);
     }
 }

@@ -109,7 +109,9 @@ class TodoTable {
                 id);
     }
 
-    List<Todo> ofSteps(Collection<UUID> initiatives) { return jdbc.sql(ALL + "WHERE t.initiative = ANY (?) AND t.step IS NOT NULL").param(initiatives.toArray(UUID[]::new))
+    List<Todo> ofSteps(Collection<UUID> initiatives) {
+        return jdbc.sql(ALL + "WHERE t.initiative = ANY (?) AND t.step IS NOT NULL")
+                .param(initiatives.toArray(UUID[]::new))
                 .query(ROW)
                 .list();
     }

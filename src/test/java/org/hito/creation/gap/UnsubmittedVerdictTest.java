@@ -152,7 +152,9 @@ class UnsubmittedVerdictTest {
         views.put(
                 "forecast",
                 String.valueOf(creation.as(reader, () -> timeline.of(List.of(stage.initiative())))
-                        .get(0).outlook().pace()));
+                        .get(0)
+                        .outlook()
+                        .pace()));
         views.put("timeline", masked(stage, line.toString()));
         return views;
     }

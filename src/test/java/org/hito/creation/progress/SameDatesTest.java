@@ -1,40 +1,40 @@
 package org.hito.creation.progress;
 
-import java.io.IOException;
-import org.hito.testing.Answer;
-import org.hito.testing.Api;
-import org.hito.testing.As;
-import org.springframework.beans.factory.annotation.Autowired;
-import org.junit.jupiter.api.BeforeEach;
-import org.hito.platform.community.CommunityCalendar;
-import org.hito.creation.phase.CreationFixture;
-import org.hito.platform.i18n.DateFormatter;
-import org.hito.journey.DownloadedText;
-import java.time.Duration;
-import org.hito.testing.HitoTest;
-import java.util.stream.IntStream;
-import tools.jackson.databind.JsonNode;
-import java.util.List;
-import java.time.LocalDate;
-import java.util.Map;
-import org.springframework.test.web.servlet.MockMvc;
-import org.hito.platform.MovableClock;
-import java.util.Objects;
-import java.time.OffsetDateTime;
-import org.hito.initiative.schedule.Outlook;
-import org.hito.initiative.schedule.Outlooks;
-import org.hito.initiative.Phase;
-import org.hito.initiative.schedule.PhasePace;
-import org.hito.audit.RecordCheck;
-import org.junit.jupiter.api.Test;
-import java.util.UUID;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.get;
 
-import org.hito.council.rule.Vote;
-import org.hito.creation.phase.CreationFixture.Stage;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.LocalDate;
+import java.time.OffsetDateTime;
 import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.stream.IntStream;
+import org.hito.audit.RecordCheck;
+import org.hito.council.rule.Vote;
+import org.hito.creation.phase.CreationFixture;
+import org.hito.creation.phase.CreationFixture.Stage;
+import org.hito.initiative.Phase;
+import org.hito.initiative.schedule.Outlook;
+import org.hito.initiative.schedule.Outlooks;
+import org.hito.initiative.schedule.PhasePace;
+import org.hito.journey.DownloadedText;
+import org.hito.platform.MovableClock;
+import org.hito.platform.community.CommunityCalendar;
+import org.hito.platform.i18n.DateFormatter;
+import org.hito.testing.Answer;
+import org.hito.testing.Api;
+import org.hito.testing.As;
+import org.hito.testing.HitoTest;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.test.web.servlet.MockMvc;
 import org.springframework.web.util.HtmlUtils;
+import tools.jackson.databind.JsonNode;
 
 /** Every page, report and call gives one answer about an initiative's steps, due dates, next milestone and forecast. */
 @HitoTest
@@ -72,8 +72,10 @@ class SameDatesTest {
     @BeforeEach
     void register() {
         api = new Api(mvc, as);
-        stage = creation.registered(answers -> IntStream.rangeClosed(1, 4).forEach(it -> answers.put("plannedM" + it, calendar.today().plusDays(60L * it).toString())));
-team = new StepsClient(api, stage);
+        stage = creation.registered(answers -> IntStream.rangeClosed(1, 4)
+                .forEach(it -> answers.put(
+                        "plannedM" + it, calendar.today().plusDays(60L * it).toString())));
+        team = new StepsClient(api, stage);
         director = stage.director();
     }
 
@@ -95,7 +97,8 @@ team = new StepsClient(api, stage);
 
         clock.advance(Duration.ofDays(29));
         assertThat(schedule().path("level").asString()).isEqualTo("AT_RISK");
-        assertThat(schedule().path("reasons").toString()).contains("No se espera el cierre de la movilización antes del");
+        assertThat(schedule().path("reasons").toString())
+                .contains("No se espera el cierre de la movilización antes del");
     }
 
     @Test
@@ -105,8 +108,16 @@ team = new StepsClient(api, stage);
         team.assign(204, director, "formulate-hypothesis", colleague, target);
         assertThat(day(timeline().at("/waitingFor/0/due"))).isEqualTo(target);
         assertThat(text("/cockpit?q=" + reference())).contains("hasta el " + dates.day(target));
-        assertThat(team.phase(Phase.MOBILISATION).at("/steps/0/target").asString()).isEqualTo(target.toString());
-        api.call(200, colleague, "POST /api/todos/" + api.get(colleague, "/api" + team.home() + "/todos").at("/items/0/id").asString() + "/complete", null);
+        assertThat(team.phase(Phase.MOBILISATION).at("/steps/0/target").asString())
+                .isEqualTo(target.toString());
+        api.call(
+                200,
+                colleague,
+                "POST /api/todos/"
+                        + api.get(colleague, "/api" + team.home() + "/todos")
+                                .at("/items/0/id")
+                                .asString() + "/complete",
+                null);
 
         clock.advance(Duration.ofDays(10));
         api.call(200, director, "POST /api" + team.home() + "/hold", Map.of("grounds", "Cambio de gobierno"));
@@ -136,7 +147,11 @@ team = new StepsClient(api, stage);
         LocalDate last = day(initiative().at("/milestones/3/forecast/latest"));
 
         String plan = "POST /api" + team.home() + "/plan/launch";
-        api.call(422, director, plan, Map.of("planned", calendar.today().minusDays(1).toString()));
+        api.call(
+                422,
+                director,
+                plan,
+                Map.of("planned", calendar.today().minusDays(1).toString()));
         api.call(403, creation.member(stage, "PROFESSIONAL"), plan, Map.of());
         api.call(204, director, plan, Map.of("planned", derived.plusDays(20).toString()));
         assertThat(launchTaskDue()).isEqualTo(derived.plusDays(20));
@@ -147,10 +162,12 @@ team = new StepsClient(api, stage);
 
         creation.work(stage);
         assertThat(initiative().at("/launch/held").isString()).isTrue();
-        assertThat(day(api.get(director, "/api/tasks?initiative=" + stage.initiative()).at("/items/0/due")))
+        assertThat(day(api.get(director, "/api/tasks?initiative=" + stage.initiative())
+                        .at("/items/0/due")))
                 .isEqualTo(day(initiative().at("/milestones/3/planned")));
         api.call(409, director, plan, Map.of());
-        assertThat(records.compare()).noneMatch(it -> it.stream().endsWith(stage.initiative().toString()));
+        assertThat(records.compare())
+                .noneMatch(it -> it.stream().endsWith(stage.initiative().toString()));
     }
 
     private void assertOneAnswer(Phase next) throws IOException {
@@ -158,34 +175,44 @@ team = new StepsClient(api, stage);
         JsonNode milestone = initiative.path("milestones").path(next.ordinal());
         JsonNode line = timeline();
         LocalDate earliest = day(milestone.at("/forecast/earliest"));
-        LocalDate middle = earliest.plusDays(ChronoUnit.DAYS.between(earliest, day(milestone.at("/forecast/latest"))) / 2);
+        LocalDate middle =
+                earliest.plusDays(ChronoUnit.DAYS.between(earliest, day(milestone.at("/forecast/latest"))) / 2);
         assertThat(line.path("launch")).isEqualTo(initiative.path("launch"));
         assertThat(line.findValues("forecast")).containsExactlyInAnyOrderElementsOf(initiative.findValues("forecast"));
-        assertThat(day(line.path("milestones").path(next.ordinal()).path("expected"))).isEqualTo(middle);
-        assertThat(api.get(creation.chair(stage), "/api" + team.home()).findValues("forecast")).isEqualTo(initiative.findValues("forecast"));
+        assertThat(day(line.path("milestones").path(next.ordinal()).path("expected")))
+                .isEqualTo(middle);
+        assertThat(api.get(creation.chair(stage), "/api" + team.home()).findValues("forecast"))
+                .isEqualTo(initiative.findValues("forecast"));
 
         String list = text("/initiatives?q=" + reference());
         String timeline = text("/cockpit?q=" + reference());
         String overview = text(team.home());
-        assertThat(List.of(list, timeline, overview)).allSatisfy(it -> assertThat(it).contains(said(initiative.path("launch"))));
+        assertThat(List.of(list, timeline, overview))
+                .allSatisfy(it -> assertThat(it).contains(said(initiative.path("launch"))));
         assertThat(List.of(timeline, overview)).allSatisfy(it -> assertThat(it).contains(said(milestone)));
         assertThat(timeline).contains("Hito " + next.number() + " · prevista");
         if (initiative.path("phase").asString().equals(next.name())) {
             String steps = team.count(next).replace("/", " de ") + " pasos";
-            assertThat(List.of(list, timeline, overview)).allSatisfy(it -> assertThat(it).contains(steps).contains(said(milestone)));
+            assertThat(List.of(list, timeline, overview))
+                    .allSatisfy(it -> assertThat(it).contains(steps).contains(said(milestone)));
         }
         LocalDate launch = launchDay();
-        assertThat(api.get(director, "/api/calendar?from=%s&to=%s".formatted(launch, launch)).path("items")).anyMatch(it -> it.path("kind").asString().equals("LAUNCH") && it.path("path").asString().equals(team.home()));
-        byte[] report = Answer.bytes(mvc, 200, get("/cockpit/report?q=" + reference()).with(as.visitor(director)));
+        assertThat(api.get(director, "/api/calendar?from=%s&to=%s".formatted(launch, launch))
+                        .path("items"))
+                .anyMatch(it -> it.path("kind").asString().equals("LAUNCH")
+                        && it.path("path").asString().equals(team.home()));
+        byte[] report =
+                Answer.bytes(mvc, 200, get("/cockpit/report?q=" + reference()).with(as.visitor(director)));
         assertThat(DownloadedText.of(report).replaceAll("[\\s\\h]+", " ")).contains(dates.day(middle));
     }
 
     /** The planned day and the range, as pages write them. */
     private String[] said(JsonNode dated) {
         LocalDate earliest = day(dated.at("/forecast/earliest"));
-LocalDate latest = day(dated.at("/forecast/latest"));
-String from = earliest.equals(latest) ? "" : dates.day(earliest).replace(" " + latest.getYear(), "") + " – ";
-        return new String[] {"prevista " + dates.day(day(dated.path("planned"))), "estimada " + from + dates.day(latest)};
+        LocalDate latest = day(dated.at("/forecast/latest"));
+        String from = earliest.equals(latest) ? "" : dates.day(earliest).replace(" " + latest.getYear(), "") + " – ";
+        return new String[] {"prevista " + dates.day(day(dated.path("planned"))), "estimada " + from + dates.day(latest)
+        };
     }
 
     private Outlook outlook() {
@@ -213,7 +240,9 @@ String from = earliest.equals(latest) ? "" : dates.day(earliest).replace(" " + l
     }
 
     private LocalDate launchTaskDue() {
-        return api.get(director, "/api/tasks?initiative=" + stage.initiative()).path("items").valueStream()
+        return api.get(director, "/api/tasks?initiative=" + stage.initiative())
+                .path("items")
+                .valueStream()
                 .filter(it -> it.toString().contains("Registrar el lanzamiento"))
                 .map(it -> day(it.path("due")))
                 .findFirst()
@@ -226,6 +255,7 @@ String from = earliest.equals(latest) ? "" : dates.day(earliest).replace(" " + l
     }
 
     private String text(String path) {
-        return HtmlUtils.htmlUnescape(api.page(director, path).replaceAll("<[^>]*>", " ")).replaceAll("\\s+", " ");
+        return HtmlUtils.htmlUnescape(api.page(director, path).replaceAll("<[^>]*>", " "))
+                .replaceAll("\\s+", " ");
     }
 }

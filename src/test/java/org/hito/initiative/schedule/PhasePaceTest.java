@@ -1,12 +1,12 @@
 package org.hito.initiative.schedule;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
-import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
-
 import java.util.stream.DoubleStream;
+import org.junit.jupiter.api.Test;
 
 class PhasePaceTest {
 

@@ -1,14 +1,13 @@
 package org.hito.creation.phase.web;
 
-import org.hito.initiative.schedule.DayRange;
-import org.hito.initiative.schedule.Outlook.Launch;
-import org.hito.initiative.schedule.Outlook;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.List;
 import org.hito.initiative.InitiativeStatus;
 import org.hito.initiative.MilestoneStatus;
 import org.hito.initiative.Phase;
+import org.hito.initiative.schedule.DayRange;
+import org.hito.initiative.schedule.Outlook;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,7 +40,8 @@ public record InitiativeJson(
         @Nullable Boolean demo,
         @Nullable Boolean annulled,
         @Nullable Boolean trial,
-        List<MemberJson> team, Outlook.@Nullable Launch launch) {
+        List<MemberJson> team,
+        Outlook.@Nullable Launch launch) {
 
     /**
      * @param round counts submissions, not lapses
@@ -63,7 +63,8 @@ public record InitiativeJson(
             int replanned,
             @Nullable Boolean inTime,
             boolean broughtIn,
-            boolean undocumented, @Nullable DayRange forecast) {}
+            boolean undocumented,
+            @Nullable DayRange forecast) {}
 
     record MemberJson(String role, String username, String displayName) {}
 }

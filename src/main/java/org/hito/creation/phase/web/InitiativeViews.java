@@ -1,13 +1,9 @@
 package org.hito.creation.phase.web;
 
-import org.hito.initiative.schedule.DayRange;
-import org.jspecify.annotations.Nullable;
-import java.util.Objects;
-import org.hito.initiative.schedule.Outlook;
-import org.hito.initiative.schedule.Outlooks;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Function;
@@ -24,11 +20,15 @@ import org.hito.initiative.InitiativeAccess.Sight;
 import org.hito.initiative.Initiatives;
 import org.hito.initiative.Milestone;
 import org.hito.initiative.Team;
+import org.hito.initiative.schedule.DayRange;
+import org.hito.initiative.schedule.Outlook;
+import org.hito.initiative.schedule.Outlooks;
 import org.hito.initiative.schedule.PlanChanges;
 import org.hito.initiative.schedule.PlanChanges.PlanChange;
 import org.hito.platform.community.CommunityCalendar;
 import org.hito.platform.past.AsOfReader;
 import org.hito.platform.problem.NotFound;
+import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
 /** Builds the {@link InitiativeJson} of an initiative, limited to what the current user may see. */
@@ -49,7 +49,8 @@ public class InitiativeViews implements ApiView<Initiative, InitiativeJson> {
             InitiativeAccess access,
             Team team,
             People people,
-            PlanChanges plan, Outlooks outlooks,
+            PlanChanges plan,
+            Outlooks outlooks,
             CommunityCalendar calendar,
             AsOfReader asOfReader) {
         this.initiatives = initiatives;
@@ -79,20 +80,26 @@ public class InitiativeViews implements ApiView<Initiative, InitiativeJson> {
         Map<UUID, Initiative> found =
                 initiatives.all(ids).stream().collect(Collectors.toMap(Initiative::id, Function.identity()));
         Map<UUID, List<PlanChange>> changes = plan.of(ids);
-Map<UUID, Outlook> expected = outlooks.of(List.copyOf(found.values()));
+        Map<UUID, Outlook> expected = outlooks.of(List.copyOf(found.values()));
         return ids.stream()
                 .map(found::get)
-                .map(it -> of(it, changes.getOrDefault(it.id(), List.of()), Objects.requireNonNull(expected.get(it.id()))))
+                .map(it ->
+                        of(it, changes.getOrDefault(it.id(), List.of()), Objects.requireNonNull(expected.get(it.id()))))
                 .toList();
     }
 
     @Override
     public InitiativeJson view(Initiative initiative) {
-        return of(initiative, plan.of(List.of(initiative.id())).getOrDefault(initiative.id(), List.of()), outlooks.of(initiative));
+        return of(
+                initiative,
+                plan.of(List.of(initiative.id())).getOrDefault(initiative.id(), List.of()),
+                outlooks.of(initiative));
     }
 
     private InitiativeJson of(Initiative initiative, List<PlanChange> changes, Outlook outlook) {
-        return access.sight(initiative) == Sight.NAME ? nameOnlyView(initiative) : fullView(initiative, changes, outlook);
+        return access.sight(initiative) == Sight.NAME
+                ? nameOnlyView(initiative)
+                : fullView(initiative, changes, outlook);
     }
 
     private static InitiativeJson nameOnlyView(Initiative initiative) {
@@ -116,7 +123,10 @@ Map<UUID, Outlook> expected = outlooks.of(List.copyOf(found.values()));
                 null,
                 null,
                 null,
-                null, List.of(), null); }
+                null,
+                List.of(),
+                null);
+    }
 
     private InitiativeJson fullView(Initiative initiative, List<PlanChange> changes, Outlook outlook) {
         List<Team.Member> members = team.of(initiative.id());
@@ -131,7 +141,10 @@ Map<UUID, Outlook> expected = outlooks.of(List.copyOf(found.values()));
                 initiative.phase(),
                 director.map(PersonView::username).orElse(null),
                 initiative.milestones().stream()
-                        .map(it -> milestone(it, outlook.of(it.phase()).forecast(), changes.stream()
+                        .map(it -> milestone(
+                                it,
+                                outlook.of(it.phase()).forecast(),
+                                changes.stream()
                                         .filter(change -> change.phase() == it.phase())
                                         .toList()))
                         .toList(),
@@ -152,12 +165,25 @@ Map<UUID, Outlook> expected = outlooks.of(List.copyOf(found.values()));
                         .flatMap(it -> Optional.ofNullable(names.get(it.person()))
                                 .map(person ->
                                         new MemberJson(it.role().name(), person.username(), person.displayName()))
-                                .stream()).toList(), outlook.launch()); }
+                                .stream())
+                        .toList(),
+                outlook.launch());
+    }
 
     private MilestoneJson milestone(Milestone milestone, @Nullable DayRange forecast, List<PlanChange> its) {
         if (milestone.undocumented()) {
             return new MilestoneJson(
-                    milestone.phase(), milestone.status(), milestone.round(), null, null, null, 0, null, true, true, null);
+                    milestone.phase(),
+                    milestone.status(),
+                    milestone.round(),
+                    null,
+                    null,
+                    null,
+                    0,
+                    null,
+                    true,
+                    true,
+                    null);
         }
         Instant decided = milestone.decided();
         return new MilestoneJson(
@@ -171,6 +197,8 @@ Map<UUID, Outlook> expected = outlooks.of(List.copyOf(found.values()));
                 decided == null || milestone.broughtIn() || !milestone.status().approved()
                         ? null
                         : !calendar.dayOf(decided).isAfter(milestone.planned()),
-                milestone.broughtIn(), false, forecast);
+                milestone.broughtIn(),
+                false,
+                forecast);
     }
 }

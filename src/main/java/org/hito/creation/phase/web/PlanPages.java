@@ -1,9 +1,5 @@
 package org.hito.creation.phase.web;
 
-import org.hito.initiative.schedule.LaunchDates;
-import org.hito.initiative.schedule.Outlook;
-import org.hito.initiative.schedule.Outlooks;
-import org.hito.creation.phase.PlanLaunch;
 import jakarta.servlet.http.HttpServletResponse;
 import java.time.LocalDate;
 import java.util.Comparator;
@@ -15,6 +11,7 @@ import java.util.stream.Stream;
 import org.hito.command.Commands;
 import org.hito.command.NotACommand;
 import org.hito.command.Target;
+import org.hito.creation.phase.PlanLaunch;
 import org.hito.creation.phase.ReplanMilestone;
 import org.hito.creation.phase.ReplanMilestoneRequest;
 import org.hito.form.FormInvalid;
@@ -23,9 +20,11 @@ import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.InitiativeStatus;
 import org.hito.initiative.Phase;
 import org.hito.initiative.page.InitiativeFrames;
-
+import org.hito.initiative.schedule.LaunchDates;
 import org.hito.initiative.schedule.MilestonePlan;
 import org.hito.initiative.schedule.MilestonePlanHistory;
+import org.hito.initiative.schedule.Outlook;
+import org.hito.initiative.schedule.Outlooks;
 import org.hito.initiative.schedule.PostponementBreakdown;
 import org.hito.platform.Ids;
 import org.hito.platform.community.CommunityCalendar;
@@ -53,7 +52,7 @@ class PlanPages {
     private final InitiativeFrames frames;
     private final MilestonePlanHistory plan;
     private final Outlooks outlooks;
-private final LaunchDates launches;
+    private final LaunchDates launches;
     private final CommunityCalendar calendar;
     private final WorkingDays days;
     private final Commands commands;
@@ -63,7 +62,9 @@ private final LaunchDates launches;
             InitiativeAccess access,
             InitiativeFrames frames,
             MilestonePlanHistory plan,
-            Outlooks outlooks, LaunchDates launches, CommunityCalendar calendar,
+            Outlooks outlooks,
+            LaunchDates launches,
+            CommunityCalendar calendar,
             WorkingDays days,
             Commands commands,
             ReplanMilestone replan) {
@@ -71,7 +72,7 @@ private final LaunchDates launches;
         this.frames = frames;
         this.plan = plan;
         this.outlooks = outlooks;
-this.launches = launches;
+        this.launches = launches;
         this.calendar = calendar;
         this.days = days;
         this.commands = commands;
@@ -113,8 +114,9 @@ this.launches = launches;
 
     /** The planned date, or the currently expected one if that is later; never a past date. */
     private LocalDate from(Initiative initiative, LocalDate planned) {
-        Optional<LocalDate> expected = Optional.ofNullable(outlooks.of(initiative).next()).map(Outlook.MilestoneForecast::expected);
-return Stream.of(planned, calendar.today(), expected.orElse(planned))
+        Optional<LocalDate> expected =
+                Optional.ofNullable(outlooks.of(initiative).next()).map(Outlook.MilestoneForecast::expected);
+        return Stream.of(planned, calendar.today(), expected.orElse(planned))
                 .max(Comparator.naturalOrder())
                 .orElse(planned);
     }
@@ -187,7 +189,7 @@ return Stream.of(planned, calendar.today(), expected.orElse(planned))
                                 .filter(it -> it.reached() == null)
                                 .toList());
         model.addAttribute("sent", sent);
-model.addAttribute("launch", commands.permits(PlanLaunch.class, initiative) ? launches.of(id) : null);
+        model.addAttribute("launch", commands.permits(PlanLaunch.class, initiative) ? launches.of(id) : null);
         model.addAttribute("saved", replan.fields(initiative, Target.NONE));
         model.addAttribute("running", openPhase(initiative));
         model.addAttribute("today", calendar.today());

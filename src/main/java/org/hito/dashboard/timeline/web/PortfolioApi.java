@@ -1,7 +1,5 @@
 package org.hito.dashboard.timeline.web;
 
-import org.hito.initiative.schedule.DayRange;
-import org.hito.initiative.schedule.Outlook;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.media.Schema;
 import java.time.Instant;
@@ -10,13 +8,15 @@ import java.util.List;
 import java.util.UUID;
 import org.hito.dashboard.MilestoneSlippage;
 import org.hito.dashboard.status.Health;
-import org.hito.initiative.schedule.Outlook.MilestoneForecast;
 import org.hito.dashboard.timeline.Timeline;
 import org.hito.dashboard.timeline.Timeline.Line;
 import org.hito.initiative.InitiativeStatus;
 import org.hito.initiative.Phase;
 import org.hito.initiative.list.InitiativeList.Filter;
+import org.hito.initiative.schedule.DayRange;
 import org.hito.initiative.schedule.MilestonePlan.Move;
+import org.hito.initiative.schedule.Outlook;
+import org.hito.initiative.schedule.Outlook.MilestoneForecast;
 import org.hito.platform.sql.PageLimit;
 import org.hito.platform.sql.PageOf;
 import org.hito.platform.text.EnumParser;
@@ -49,7 +49,8 @@ class PortfolioApi {
             @Nullable LocalDate firstPlanned,
             int movedBy,
             boolean broughtIn,
-            boolean undocumented, @Nullable DayRange forecast) {}
+            boolean undocumented,
+            @Nullable DayRange forecast) {}
 
     /**
      * @param who the names of those who can do it
@@ -76,7 +77,9 @@ class PortfolioApi {
             int lateBy,
             List<MilestoneForecastJson> milestones,
             List<PendingWorkJson> waitingFor,
-            @Nullable CouncilJson council, Health health, Outlook.Launch launch) {}
+            @Nullable CouncilJson council,
+            Health health,
+            Outlook.Launch launch) {}
 
     private final Timeline timeline;
     private final MilestoneSlippage milestoneSlippage;
@@ -121,7 +124,8 @@ class PortfolioApi {
                         .map(it -> new PendingWorkJson(it.what(), it.who(), it.since(), it.due()))
                         .toList(),
                 council(line.council()),
-                line.health(), line.outlook().launch());
+                line.health(),
+                line.outlook().launch());
     }
 
     private static MilestoneForecastJson forecastJson(MilestoneForecast it, Move move) {
@@ -135,7 +139,9 @@ class PortfolioApi {
                 it.reached() == null ? null : it.milestone().decided(),
                 move.from(),
                 move.workingDays(),
-                it.milestone().broughtIn(), false, it.forecast());
+                it.milestone().broughtIn(),
+                false,
+                it.forecast());
     }
 
     private static @Nullable CouncilJson council(Timeline.@Nullable Council it) {

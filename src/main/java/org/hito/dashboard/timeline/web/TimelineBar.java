@@ -1,16 +1,16 @@
 package org.hito.dashboard.timeline.web;
 
-import org.hito.initiative.schedule.DayRange;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
-import org.hito.initiative.schedule.Outlook.MilestoneForecast;
 import org.hito.dashboard.timeline.Timeline.Line;
 import org.hito.initiative.InitiativeStatus;
 import org.hito.initiative.Phase;
+import org.hito.initiative.schedule.DayRange;
+import org.hito.initiative.schedule.Outlook.MilestoneForecast;
 import org.hito.platform.community.CommunityCalendar;
 import org.jspecify.annotations.Nullable;
 
@@ -24,7 +24,11 @@ import org.jspecify.annotations.Nullable;
  * @param launch the position of the day on which it took place, or else of the middle of that range
  */
 public record TimelineBar(
-        Line line, List<Leg> legs, @Nullable Stretch operating, @Nullable Stretch launchRange, @Nullable String launch) {
+        Line line,
+        List<Leg> legs,
+        @Nullable Stretch operating,
+        @Nullable Stretch launchRange,
+        @Nullable String launch) {
 
     public record Stretch(String from, String width) {}
 
@@ -52,7 +56,10 @@ public record TimelineBar(
     static Collection<LocalDate> days(List<Line> lines, CommunityCalendar calendar) {
         return lines.stream()
                 .flatMap(line -> Stream.concat(
-                        Stream.concat(Stream.of(calendar.dayOf(line.initiative().registeredAt())), Stream.ofNullable(line.outlook().launch().forecast()).map(DayRange::latest)),
+                        Stream.concat(
+                                Stream.of(calendar.dayOf(line.initiative().registeredAt())),
+                                Stream.ofNullable(line.outlook().launch().forecast())
+                                        .map(DayRange::latest)),
                         line.outlook().milestones().stream()
                                 .flatMap(it -> Stream.of(it.milestone().planned(), end(it)))
                                 .filter(Objects::nonNull)))
@@ -82,10 +89,15 @@ public record TimelineBar(
         }
         boolean operates = status == InitiativeStatus.OPERATING && from.isBefore(calendar.today());
         DayRange range = line.outlook().launch().forecast();
-LocalDate launch = range == null ? line.outlook().launch().held() : range.middle();
-return new TimelineBar(line, legs, operates ? new Stretch(axis.at(from), axis.width(from, calendar.today())) : null,
-  range == null ? null : new Stretch(axis.at(range.earliest()), axis.width(range.earliest(), range.latest())),
-  launch == null ? null : axis.at(launch));
+        LocalDate launch = range == null ? line.outlook().launch().held() : range.middle();
+        return new TimelineBar(
+                line,
+                legs,
+                operates ? new Stretch(axis.at(from), axis.width(from, calendar.today())) : null,
+                range == null
+                        ? null
+                        : new Stretch(axis.at(range.earliest()), axis.width(range.earliest(), range.latest())),
+                launch == null ? null : axis.at(launch));
     }
 
     /** Returns the registration date, or the date of the first milestone if that is earlier. */

@@ -25,9 +25,9 @@ class TimelinePage {
     /** The number of table rows that are not collapsed. */
     private static final int OPEN = 12;
 
-    
-
-    private static final Comparator<Line> LATEST_FIRST = Comparator.comparingInt(Line::lateBy).thenComparingLong(it -> it.outlook().launch().daysLate()).reversed()
+    private static final Comparator<Line> LATEST_FIRST = Comparator.comparingInt(Line::lateBy)
+            .thenComparingLong(it -> it.outlook().launch().daysLate())
+            .reversed()
             .thenComparing(it -> it.initiative().name());
 
     private final Timeline timeline;
