@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.microsoft.playwright.Page;
 import java.nio.file.Path;
 import org.hito.browser.Visitor.Screen;
+import org.hito.testing.AtDepth;
+import org.hito.testing.Depth;
 import org.hito.testing.As;
 import org.hito.testing.TestClock;
 import org.junit.jupiter.api.Test;
@@ -14,6 +16,7 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 
 /** Records a workshop in the demonstration's phase II, and takes its attendees into a step. */
 @BrowserTest
+@AtDepth(Depth.CI)
 class WorkshopInBrowserIT {
 
     @LocalServerPort
