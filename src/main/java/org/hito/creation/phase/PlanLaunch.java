@@ -28,6 +28,7 @@ import org.jspecify.annotations.Nullable;
         summary = "Set the planned day of the launch",
         page = "/initiatives/{id}/plan/launch",
         optionalBody = true,
+        back = "/initiatives/{id}/plan",
         notice = "creation.launch.planned")
 public class PlanLaunch implements InputCommand<Initiative, PlanLaunch.Request, None> {
 

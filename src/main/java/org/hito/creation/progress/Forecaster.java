@@ -58,18 +58,21 @@ final class Forecaster {
     Outlook outlook(LaunchDate launchDate, @Nullable PhasePace pace, Council council) {
         List<MilestoneForecast> milestones = new ArrayList<>();
         DayRange from = start();
+        Phase running = initiative.phase();
         Launch launch = new Launch(null, null, null);
         for (Milestone milestone : initiative.milestones()) {
             if (milestone.phase() == Phase.IMPLEMENTATION) {
                 launch = launch(launchDate, from);
                 from = launch.held() == null ? launch.forecast() : from;
             }
-            MilestoneForecast forecast =
-                    forecast(milestone, from, milestone.phase() == initiative.phase() ? pace : null, council);
+            MilestoneForecast forecast = forecast(milestone, from, milestone.phase() == running ? pace : null, council);
             milestones.add(forecast);
-            from = milestone.status().approved() ? from : forecast.forecast();
+            // The running phase goes on while an earlier milestone is reopened.
+            boolean passed = milestone.status().approved()
+                    || (running != null && milestone.phase().compareTo(running) < 0);
+            from = passed ? from : forecast.forecast();
         }
-        return new Outlook(List.copyOf(milestones), launch, pace);
+        return new Outlook(List.copyOf(milestones), launch, running, pace);
     }
 
     /** In calendar days. Phase IV begins with a launch on its derived day, so that a later one moves the last milestone. */
@@ -117,13 +120,14 @@ final class Forecaster {
         if (initiative.launchedOn() != null || third == null) {
             return new Launch(launchedElsewhere() ? null : date.planned(), initiative.launchedOn(), null);
         }
-        Milestone milestone = initiative.milestone(Phase.STRUCTURING);
-        if (milestone.status().approved()) {
-            return new Launch(date.planned(), null, third.notBefore(date.planned()));
-        }
-        long gap = ChronoUnit.DAYS.between(milestone.planned(), date.planned());
-        DayRange moved = third.map(it -> it.plusDays(gap));
-        return new Launch(date.planned(), null, date.chosen() == null ? moved : moved.notBefore(date.planned()));
+        boolean fixed = date.chosen() != null
+                || initiative.milestone(Phase.STRUCTURING).status().approved();
+        return new Launch(
+                date.planned(),
+                null,
+                fixed
+                        ? third.notBefore(date.planned())
+                        : third.map(it -> it.plusDays(LaunchDates.DAYS_AFTER_MILESTONE)));
     }
 
     private MilestoneForecast forecast(

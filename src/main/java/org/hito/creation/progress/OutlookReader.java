@@ -93,7 +93,12 @@ class OutlookReader implements Outlooks {
         Function<Initiative, Forecaster> forecaster =
                 it -> new Forecaster(it, holds.getOrDefault(it.id(), List.of()), calendar, days);
         Map<UUID, PhasePace> paces = running.isEmpty() ? Map.of() : paces(running, forecaster);
-        Map<UUID, Forecaster.Council> councils = running.isEmpty() ? Map.of() : councils(running);
+        List<Initiative> undecided = initiatives.stream()
+                .filter(it -> it.status().open()
+                        && it.milestones().stream()
+                                .anyMatch(one -> !one.status().approved()))
+                .toList();
+        Map<UUID, Forecaster.Council> councils = undecided.isEmpty() ? Map.of() : councils(undecided);
         Map<UUID, LaunchDate> launchDates =
                 launches.of(ids(initiatives)).stream().collect(Collectors.toMap(LaunchDate::initiative, it -> it));
         return initiatives.stream()
@@ -127,8 +132,8 @@ class OutlookReader implements Outlooks {
         }));
     }
 
-    private Map<UUID, Forecaster.Council> councils(List<Initiative> running) {
-        List<Initiative> waiting = running.stream()
+    private Map<UUID, Forecaster.Council> councils(List<Initiative> initiatives) {
+        List<Initiative> waiting = initiatives.stream()
                 .filter(it -> it.milestones().stream()
                         .anyMatch(one -> !one.status().open() && !one.status().approved()))
                 .toList();
@@ -140,7 +145,7 @@ class OutlookReader implements Outlooks {
                         .toList());
         Map<UUID, Integer> votingDays = bodies.all().stream()
                 .collect(Collectors.toMap(Body::id, it -> it.rule().workingDaysOpen()));
-        return running.stream()
+        return initiatives.stream()
                 .collect(Collectors.toMap(
                         Initiative::id,
                         it -> new Forecaster.Council(

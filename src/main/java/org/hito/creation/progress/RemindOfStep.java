@@ -26,12 +26,14 @@ import org.hito.workflow.teamwork.StepTodos;
 import org.hito.workflow.teamwork.Todo;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.i18n.LocaleContextHolder;
+import org.springframework.http.HttpStatus;
 
 /** The director reminds the colleague who has a step, in Hito and by mail. */
 @CommandRoute(
         name = "remind-of-step",
         summary = "Remind the colleague who has a step of a phase, at most once a day; for the director",
         page = "/initiatives/{id}/steps/{step}/remind",
+        status = HttpStatus.NO_CONTENT,
         errors = CommandRoute.Errors.ALL,
         notice = "phase.reminded")
 class RemindOfStep implements ButtonCommand<TeamStep, None> {

@@ -10,8 +10,6 @@ import java.util.stream.Stream;
 import org.hito.council.condition.ConditionList;
 import org.hito.dashboard.calendar.CalendarItem.Kind;
 import org.hito.platform.community.CommunityCalendar;
-import org.hito.platform.sql.Cursor;
-import org.hito.platform.sql.PageOf;
 import org.hito.workflow.deadline.Deadlines;
 import org.hito.workflow.task.MyTasks;
 import org.springframework.context.MessageSource;
@@ -25,9 +23,6 @@ public class CalendarItems {
 
     /** Tasks that are left out, because votes and conditions have calendar entries of their own. */
     private static final Set<String> TOLD = Set.of("vote-on-milestone", "choose-among", "meet-condition");
-
-    /** Hito's own choice: large enough to load a busy user's month in one query. */
-    private static final int AT_ONCE = 1000;
 
     private final MilestoneCalendarItems milestones;
     private final VoteCalendarItems voteCalendarItems;
@@ -63,7 +58,10 @@ public class CalendarItems {
     /** Returns the entries ordered by day. Both dates are inclusive. */
     @Transactional(readOnly = true)
     public List<CalendarItem> between(LocalDate from, LocalDate to) {
-        return of(CalendarQuery.unlimited(from, to), tasks(from, to));
+        List<Instant> span = List.of(calendar.startOf(from), calendar.startOf(to.plusDays(1)));
+        return of(
+                CalendarQuery.unlimited(from, to),
+                tasks.ofDays(span, TOLD, Integer.MAX_VALUE).stream().map(this::task));
     }
 
     /**
@@ -92,6 +90,7 @@ public class CalendarItems {
                         deadlines.overdue(days.to(), limit).stream().map(CalendarItem::of),
                         tasks.ofDays(span, TOLD, limit).stream().map(this::task))
                 .flatMap(it -> it)
+                .filter(it -> it.day().isBefore(day))
                 .sorted(Comparator.comparing(CalendarItem::day).thenComparing(CalendarItem::title))
                 .limit(limit)
                 .toList();
@@ -123,16 +122,6 @@ public class CalendarItems {
         return conditions.pending(days.firstDays(), days.lastDays(), days.most()).stream()
                 .map(it ->
                         allDayEntry(Kind.CONDITION, it.id().toString(), it.due(), it.text(), "/conditions/" + it.id()));
-    }
-
-    /** The task list is sorted by due date, so it is read only from the first day to the last. */
-    private Stream<CalendarItem> tasks(LocalDate from, LocalDate to) {
-        String first = Cursor.of(calendar.startOf(from), "").encoded();
-        Instant end = calendar.startOf(to.plusDays(1));
-        return PageOf.all(after -> tasks.page(null, MyTasks.Scope.BOTH, after == null ? first : after, AT_ONCE))
-                .takeWhile(it -> it.due() != null && it.due().isBefore(end))
-                .filter(it -> !TOLD.contains(it.form()))
-                .map(this::task);
     }
 
     private CalendarItem task(MyTasks.TaskView it) {

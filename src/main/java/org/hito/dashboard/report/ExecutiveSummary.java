@@ -72,10 +72,13 @@ public record ExecutiveSummary(
         return BudgetLineTotal.mayWithhold(budgetLines());
     }
 
-    /** The initiatives whose launch is expected after its planned day even at the earliest, latest first. */
+    /** The initiatives whose launch is expected after its planned day even at the earliest, latest first, and then the late ones without a forecast. */
     public List<Timeline.Line> lateLaunches() {
         return lines.stream()
-                .filter(it -> it.outlook().launch().daysLate() > 0)
+                .filter(it -> it.outlook().launch().daysLate() > 0
+                        || (it.lateBy() > 0
+                                && it.outlook().launch().held() == null
+                                && it.outlook().launch().forecast() == null))
                 .sorted(Comparator.comparingLong(it -> -it.outlook().launch().daysLate()))
                 .toList();
     }

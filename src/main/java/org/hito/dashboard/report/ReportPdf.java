@@ -8,7 +8,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -169,8 +168,10 @@ public class ReportPdf {
                 List.of("initiative", "planned", "earliest", "latest"),
                 rows(summary.lateLaunches(), it -> {
                     Outlook.Launch launch = it.outlook().launch();
-                    DayRange forecast = Objects.requireNonNull(launch.forecast());
-                    return row(it.initiative().name(), launch.planned(), forecast.earliest(), forecast.latest());
+                    DayRange forecast = launch.forecast();
+                    return forecast == null
+                            ? row(it.initiative().name(), launch.planned(), text.get("forecast.none"), null)
+                            : row(it.initiative().name(), launch.planned(), forecast.earliest(), forecast.latest());
                 }),
                 "");
     }

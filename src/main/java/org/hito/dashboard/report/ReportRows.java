@@ -16,6 +16,7 @@ import org.hito.finance.totals.BudgetLineTotal;
 import org.hito.initiative.Phase;
 import org.hito.initiative.closure.ClosureOutcomes;
 import org.hito.initiative.list.InitiativeList;
+import org.hito.initiative.schedule.DayRange;
 import org.hito.initiative.schedule.MilestonePlan.Move;
 import org.hito.initiative.schedule.Outlook.Basis;
 import org.hito.initiative.schedule.Outlook.MilestoneForecast;
@@ -170,7 +171,14 @@ class ReportRows {
                 milestoneForecast.reached(),
                 move.from(),
                 move.workingDays(),
-                null);
+                range(milestoneForecast.forecast()));
+    }
+
+    /** The expected date is only its middle. */
+    private @Nullable String range(@Nullable DayRange it) {
+        return it == null || it.earliest().equals(it.latest())
+                ? null
+                : text.get("report.range", text.format(it.earliest()), text.format(it.latest()));
     }
 
     /** A date, or the reason why there is none. */

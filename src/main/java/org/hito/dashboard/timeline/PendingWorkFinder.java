@@ -88,7 +88,9 @@ class PendingWorkFinder {
     Map<UUID, List<PendingWorkItem>> of(List<TaskRow> open, Collection<UUID> initiatives, int most) {
         Map<UUID, List<List<TaskRow>>> tasks = groupByRound(open).stream()
                 .sorted(Comparator.comparing((List<TaskRow> rows) -> most == 1 ? rank(rows.get(0)) : 0)
-                        .thenComparing(rows -> rows.get(0).created()))
+                        .thenComparing(rows -> most == 1
+                                ? Objects.requireNonNullElse(rows.get(0).due(), CommunityCalendar.NEVER)
+                                : rows.get(0).created()))
                 .collect(groupingBy(rows -> Objects.requireNonNull(rows.get(0).initiative())));
         List<List<TaskRow>> oldest =
                 tasks.values().stream().flatMap(it -> it.stream().limit(most)).toList();
@@ -132,18 +134,13 @@ class PendingWorkFinder {
                 captions.of(together.stream().map(rows -> rows.get(0)).toList());
         Map<String, Set<UUID>> who =
                 taskAssigneeFinder.of(together.stream().flatMap(List::stream).toList());
-        List<Todo> assigned = together.isEmpty()
-                ? List.of()
-                : todos.in(together.stream().map(it -> it.get(0).initiative()).collect(toSet()));
+        Map<String, Todo> assigned =
+                todos.openOf(together.stream().map(List::getFirst).toList());
         return together.stream()
                 .map(rows -> {
                     TaskRow row = rows.get(0);
                     // An assigned step waits for its writer, and is due on her day.
-                    Optional<Todo> todo = assigned.stream()
-                            .filter(it -> !it.done()
-                                    && it.initiative().equals(row.initiative())
-                                    && row.form().equals(it.step()))
-                            .findFirst();
+                    Optional<Todo> todo = Optional.ofNullable(assigned.get(row.id()));
                     Set<UUID> people = todo.map(it -> Set.of(it.assignee()))
                             .orElseGet(() -> rows.stream()
                                     .flatMap(it -> who.getOrDefault(it.id(), Set.of()).stream())

@@ -11,11 +11,13 @@ import org.jspecify.annotations.Nullable;
  * An initiative's progress and its planned and expected dates. It is the same for every reader.
  *
  * @param milestones all four, in order
+ * @param phase the one that it entered last; null outside creation
  * @param pace null unless a phase is running
  */
 public record Outlook(
         List<MilestoneForecast> milestones,
         Launch launch,
+        @Nullable Phase phase,
         @Nullable PhasePace pace) {
 
     /** The reason for a forecast, or for its absence. Each constant has a translated explanation. */
@@ -65,9 +67,13 @@ public record Outlook(
         }
     }
 
-    /** The first milestone that is not approved. Null if there is none, or the initiative is closed. */
+    /** The first milestone from its phase on that is not approved. Null if there is none, or the initiative is closed. */
     public @Nullable MilestoneForecast next() {
-        return milestones.stream().filter(it -> it.why() != null).findFirst().orElse(null);
+        return milestones.stream()
+                .skip(phase == null ? 0 : phase.ordinal())
+                .filter(it -> it.why() != null)
+                .findFirst()
+                .orElse(null);
     }
 
     public MilestoneForecast of(Phase phase) {

@@ -21,6 +21,7 @@ import org.hito.platform.sql.PageOf;
 import org.hito.workflow.task.TaskCaptions.TaskCaption;
 import org.hito.workflow.validation.TaskAssignment;
 import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.stereotype.Component;
 
 /** Lists and loads the current user's tasks, both claimed and claimable, across all initiatives and by due date. */
@@ -87,6 +88,7 @@ public class MyTasks {
     private final TaskNames taskNames;
     private final TaskQueries queries;
     private final TaskHolders taskHolders;
+    private final ObjectProvider<StepTargets> targets;
 
     MyTasks(
             TaskTable table,
@@ -96,7 +98,8 @@ public class MyTasks {
             People people,
             TaskNames taskNames,
             TaskQueries queries,
-            TaskHolders taskHolders) {
+            TaskHolders taskHolders,
+            ObjectProvider<StepTargets> targets) {
         this.table = table;
         this.audience = audience;
         this.currentUser = currentUser;
@@ -105,6 +108,7 @@ public class MyTasks {
         this.taskNames = taskNames;
         this.queries = queries;
         this.taskHolders = taskHolders;
+        this.targets = targets;
     }
 
     public PageOf<TaskView> page(@Nullable UUID initiative, Scope scope, @Nullable String after, int limit) {
@@ -153,8 +157,9 @@ public class MyTasks {
         String assignee = rows.stream().anyMatch(it -> it.assignee() != null)
                 ? people.find(person).map(it -> it.username()).orElse(null)
                 : null;
+        Map<String, Instant> due = targets.getObject().targets(rows);
         return rows.stream()
-                .map(row -> view(row, about.get(row.id()), row.assignee() == null ? null : assignee))
+                .map(row -> view(row, due, about.get(row.id()), row.assignee() == null ? null : assignee))
                 .toList();
     }
 
@@ -184,7 +189,11 @@ public class MyTasks {
         String assignee = row.assignee() == null
                 ? null
                 : people.find(row.assignee()).map(it -> it.username()).orElse(null);
-        return view(row, captions.of(List.of(row)).get(row.id()), assignee);
+        return view(
+                row,
+                targets.getObject().targets(List.of(row)),
+                captions.of(List.of(row)).get(row.id()),
+                assignee);
     }
 
     /** Returns the current user's open tasks with this business key, for the page of that record. */
@@ -252,7 +261,8 @@ public class MyTasks {
         return task;
     }
 
-    private TaskView view(TaskRow row, @Nullable TaskCaption about, @Nullable String assignee) {
+    private TaskView view(
+            TaskRow row, Map<String, Instant> targetOf, @Nullable TaskCaption about, @Nullable String assignee) {
         TaskCaption taskCaption = about == null ? new TaskCaption(null, null, null) : about;
         return new TaskView(
                 row.id(),
@@ -264,7 +274,7 @@ public class MyTasks {
                 taskCaption.project(),
                 assignee,
                 row.created(),
-                row.due(),
+                targetOf.getOrDefault(row.id(), row.due()),
                 taskNames.fallbackReason(row));
     }
 }

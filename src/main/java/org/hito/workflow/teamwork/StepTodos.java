@@ -1,7 +1,9 @@
 package org.hito.workflow.teamwork;
 
+import java.time.Instant;
 import java.time.LocalDate;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -9,10 +11,14 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.hito.audit.AuditLog;
 import org.hito.identity.PersonView;
 import org.hito.platform.CurrentUser;
+import org.hito.platform.community.CommunityCalendar;
 import org.hito.workflow.WorkflowAuditEvents;
+import org.hito.workflow.task.StepTargets;
+import org.hito.workflow.task.TaskRow;
 import org.hito.workflow.task.pending.InAppNotifications;
 import org.hito.workflow.task.step.StepOwners;
 import org.springframework.stereotype.Component;
@@ -21,25 +27,28 @@ import org.springframework.transaction.annotation.Transactional;
 
 /** Records who is responsible for a step of a creation phase, as a to-do of that person. Callers check the permission. */
 @Component
-public class StepTodos implements StepOwners {
+public class StepTodos implements StepOwners, StepTargets {
 
     private final TodoTable table;
     private final Colleagues colleagues;
     private final InAppNotifications notifications;
     private final AuditLog auditLog;
     private final CurrentUser currentUser;
+    private final CommunityCalendar calendar;
 
     StepTodos(
             TodoTable table,
             Colleagues colleagues,
             InAppNotifications notifications,
             AuditLog auditLog,
-            CurrentUser currentUser) {
+            CurrentUser currentUser,
+            CommunityCalendar calendar) {
         this.table = table;
         this.colleagues = colleagues;
         this.notifications = notifications;
         this.auditLog = auditLog;
         this.currentUser = currentUser;
+        this.calendar = calendar;
     }
 
     /** By the form of their step. */
@@ -68,6 +77,33 @@ public class StepTodos implements StepOwners {
         return in(initiative).entrySet().stream()
                 .filter(it -> !it.getValue().done())
                 .collect(Collectors.toMap(Map.Entry::getKey, it -> owner(it.getValue())));
+    }
+
+    @Override
+    public Map<String, Instant> targets(Collection<TaskRow> tasks) {
+        return openOf(tasks).entrySet().stream()
+                .collect(Collectors.toMap(
+                        Map.Entry::getKey, it -> calendar.endOf(it.getValue().due())));
+    }
+
+    /** The open to-dos of those of these tasks that are steps of a phase, by task id. */
+    public Map<String, Todo> openOf(Collection<TaskRow> tasks) {
+        List<TaskRow> steps =
+                tasks.stream().filter(it -> it.partOf().startsWith("phase-")).toList();
+        Map<String, Todo> found = new HashMap<>();
+        List<Todo> todos = steps.isEmpty()
+                ? List.of()
+                : in(steps.stream()
+                        .flatMap(it -> Stream.ofNullable(it.initiative()))
+                        .collect(Collectors.toSet()));
+        for (Todo todo : todos) {
+            steps.stream()
+                    .filter(it -> !todo.done()
+                            && todo.initiative().equals(it.initiative())
+                            && it.form().equals(todo.step()))
+                    .forEach(it -> found.put(it.id(), todo));
+        }
+        return found;
     }
 
     private static StepOwners.Owner owner(Todo todo) {

@@ -59,7 +59,7 @@ class RemindOfStepTest {
 
     @Test
     void theColleagueIsRemindedOnceADayForEachStep() {
-        remind(200, director, SECOND);
+        remind(204, director, SECOND);
 
         assertThat(reminders(colleague)).isEqualTo(1);
         assertThat(api.page(colleague, "/inbox")).contains("le recuerda el paso «Valorar el entorno»");
@@ -69,9 +69,9 @@ class RemindOfStepTest {
                 .startsWith("Hoy ya se envió un recordatorio");
 
         assign(FIRST, colleague);
-        remind(200, director, FIRST);
+        remind(204, director, FIRST);
         clock.moveTo(calendar.startOf(calendar.today().plusDays(1)));
-        remind(200, director, SECOND);
+        remind(204, director, SECOND);
         assertThat(reminders(colleague))
                 .as("a reminder replaces the earlier one of its step")
                 .isEqualTo(2);
@@ -125,7 +125,7 @@ class RemindOfStepTest {
                 "POST /api/tasks/" + creation.open(stage).getFirst().id() + "/claim",
                 null);
 
-        remind(200, director, FIRST);
+        remind(204, director, FIRST);
 
         assertThat(reminders(colleague)).isEqualTo(1);
         assertThat(reminders(director)).isZero();

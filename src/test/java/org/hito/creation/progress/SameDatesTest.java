@@ -18,6 +18,7 @@ import org.hito.council.rule.Vote;
 import org.hito.creation.phase.CreationFixture;
 import org.hito.creation.phase.CreationFixture.Stage;
 import org.hito.initiative.Phase;
+import org.hito.initiative.schedule.DayRange;
 import org.hito.initiative.schedule.Outlook;
 import org.hito.initiative.schedule.Outlooks;
 import org.hito.initiative.schedule.PhasePace;
@@ -102,11 +103,31 @@ class SameDatesTest {
     }
 
     @Test
+    void aLaunchWithADayOfItsOwnMovesOnlyIfTheThirdMilestonePassesIt() {
+        clock.advance(Duration.ofDays(90));
+        LocalDate third = day(initiative().at("/milestones/2/forecast/latest"));
+        String plan = "POST /api" + team.home() + "/plan/launch";
+
+        api.call(200, director, plan, Map.of("planned", third.plusDays(5).toString()));
+        assertThat(outlook().launch().forecast()).isEqualTo(DayRange.of(third.plusDays(5)));
+        api.call(200, director, plan, Map.of("planned", third.minusDays(5).toString()));
+        assertThat(outlook().launch().forecast()).isEqualTo(new DayRange(third.minusDays(5), third));
+        assertThat(api.page(creation.chair(stage), "/cockpit?q=" + reference())).contains("Al equipo de la iniciativa");
+    }
+
+    @Test
     void aHoldDoesNotCountForThePaceAndAWrittenStepDoes() {
         UUID colleague = creation.member(stage, "PROFESSIONAL");
         LocalDate target = calendar.today().plusDays(12);
         team.assign(204, director, "formulate-hypothesis", colleague, target);
         assertThat(day(timeline().at("/waitingFor/0/due"))).isEqualTo(target);
+        assertThat(day(api.get(director, "/api/tasks?initiative=" + stage.initiative())
+                        .at("/items/0/due")))
+                .isEqualTo(target);
+        LocalDate milestone = day(initiative().at("/milestones/0/planned"));
+        assertThat(api.get(director, "/api/calendar?from=%s&to=%s".formatted(milestone, milestone))
+                        .findValuesAsString("kind"))
+                .containsExactly("MILESTONE");
         assertThat(text("/cockpit?q=" + reference())).contains("hasta el " + dates.day(target));
         assertThat(team.phase(Phase.MOBILISATION).at("/steps/0/target").asString())
                 .isEqualTo(target.toString());
@@ -153,18 +174,19 @@ class SameDatesTest {
                 plan,
                 Map.of("planned", calendar.today().minusDays(1).toString()));
         api.call(403, creation.member(stage, "PROFESSIONAL"), plan, Map.of());
-        api.call(204, director, plan, Map.of("planned", derived.plusDays(20).toString()));
+        api.call(200, director, plan, Map.of("planned", derived.plusDays(20).toString()));
         assertThat(launchTaskDue()).isEqualTo(derived.plusDays(20));
         assertThat(day(initiative().at("/milestones/3/forecast/latest"))).isEqualTo(last.plusDays(20));
         assertOneAnswer(Phase.IMPLEMENTATION);
-        api.call(204, director, plan, Map.of());
+        api.call(200, director, plan, Map.of());
         assertThat(launchTaskDue()).isEqualTo(derived);
 
-        creation.work(stage);
+        creation.workOn(stage, "record-launch");
         assertThat(initiative().at("/launch/held").isString()).isTrue();
-        assertThat(day(api.get(director, "/api/tasks?initiative=" + stage.initiative())
-                        .at("/items/0/due")))
-                .isEqualTo(day(initiative().at("/milestones/3/planned")));
+        assertThat(api.get(director, "/api/tasks?initiative=" + stage.initiative())
+                        .findValues("due"))
+                .map(this::day)
+                .contains(day(initiative().at("/milestones/3/planned")));
         api.call(409, director, plan, Map.of());
         assertThat(records.compare())
                 .noneMatch(it -> it.stream().endsWith(stage.initiative().toString()));
