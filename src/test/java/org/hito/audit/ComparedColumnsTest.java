@@ -93,6 +93,7 @@ public class ComparedColumnsTest {
             creation_arrival_milestone | day decided_by
             enrolment | organisation primary_initiative decided_by decided_at
             initiative | status_before_hold exclusion
+            initiative_launch_plan | planned
             initiative_milestone | brought_in
             modelling_deployment | release
             modelling_file | content

@@ -244,6 +244,14 @@ class RecordTamperingIT {
     }
 
     @Test
+    void aForgedDayOfALaunchIsDetected() throws SQLException {
+        List<String> missed = owning(owner -> Forgeries.missed(records, owner, "phase", """
+                INSERT INTO initiative_launch_plan (initiative, planned) SELECT id, '2030-01-01' FROM initiative ON CONFLICT DO NOTHING
+                """));
+        assertThat(missed).isEmpty();
+    }
+
+    @Test
     void forgedCopiesOfAContributionsExpensesAreDetected() throws SQLException {
         List<String> missed = owning(owner -> {
             owner.execute("SET LOCAL session_replication_role = replica");

@@ -189,7 +189,8 @@ class SameDatesTest {
                 .contains(day(initiative().at("/milestones/3/planned")));
         api.call(409, director, plan, Map.of());
         assertThat(records.compare())
-                .noneMatch(it -> it.stream().endsWith(stage.initiative().toString()));
+                .filteredOn(it -> it.stream().endsWith(stage.initiative().toString()))
+                .isEmpty();
     }
 
     private void assertOneAnswer(Phase next) throws IOException {
