@@ -236,8 +236,8 @@ class RecordTamperingIT {
 
     @Test
     void forgedSharingOfAProjectIsDetected() throws SQLException {
-        List<String> missed = owning(owner -> Forgeries.missed(records, owner, "project-sharing", """
-                INSERT INTO project_sharing (project, shared) SELECT id, true FROM project ON CONFLICT DO NOTHING
+        List<String> missed = owning(owner -> Forgeries.missed(records, owner, "project", """
+                UPDATE project_sharing SET shared = NOT shared
                 DELETE FROM project_sharing
                 """));
         assertThat(missed).isEmpty();
@@ -245,7 +245,7 @@ class RecordTamperingIT {
 
     @Test
     void aForgedDayOfALaunchIsDetected() throws SQLException {
-        List<String> missed = owning(owner -> Forgeries.missed(records, owner, "phase", """
+        List<String> missed = owning(owner -> Forgeries.missed(records, owner, "initiative", """
                 INSERT INTO initiative_launch_plan (initiative, planned) SELECT id, '2030-01-01' FROM initiative ON CONFLICT DO NOTHING
                 """));
         assertThat(missed).isEmpty();

@@ -81,6 +81,8 @@ class FormsOfTheProductTest {
             List<String> sources = Stream.of(FormField.FROM, FormField.OFFERS)
                     .flatMap(it -> Stream.ofNullable(field.properties().get(it)))
                     .flatMap(it -> Stream.of(it.split(", ")))
+                    // No form describes the attendance at events. CarriedRowsTest covers what is taken from it.
+                    .filter(from -> !from.startsWith("events."))
                     .flatMap(from -> from.contains(".")
                             ? Stream.of(from)
                             : lists.stream().map(it -> it + "." + from))

@@ -173,6 +173,8 @@ class SimultaneousWorkTest extends ProjectJourney {
             @Autowired MovableClock clock, @Autowired RecordAlarms alarms) throws SQLException {
         String project = propose(MACRO);
         next(project, "decide-gate");
+        next(project, "screen-project");
+        next(project, "decide-gate");
         submitToCouncil(project);
         clock.advance(Duration.ofMinutes(-5));
         vote(project, "RETURN");
@@ -194,8 +196,6 @@ class SimultaneousWorkTest extends ProjectJourney {
     }
 
     private void submitToCouncil(String project) {
-        next(project, "screen-project");
-        next(project, "decide-gate");
         next(project, "formulate-project");
         IntStream.rangeClosed(1, 9)
                 .mapToObj(it -> "advisor" + it)

@@ -278,7 +278,7 @@ class TimelineTest extends ProjectJourney {
 
         assertThat(client.page(as.session("director"), "/initiatives/" + id))
                 .contains("desde el " + since, "hasta el " + due);
-        assertThat(client.page(as.session("director"), "/cockpit")).contains(", hasta el " + due);
+        assertThat(client.page(as.session("director"), "/cockpit")).contains(", venció el " + due);
     }
 
     private String day(JsonNode waits, String field) {

@@ -106,7 +106,7 @@ class TeamworkMailTest {
         team.assign(204, stage.director(), "assess-environment", colleague, calendar.today());
         String remind = "POST " + team.path("assess-environment") + "/remind";
 
-        team.api().call(200, stage.director(), remind, null);
+        team.api().call(204, stage.director(), remind, null);
         team.api().call(409, stage.director(), remind, null);
         mailJob.run();
 

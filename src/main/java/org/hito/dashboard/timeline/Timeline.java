@@ -143,9 +143,10 @@ public class Timeline {
                         .toList(),
                 atWork,
                 maxPendingItems);
+        // Read first, so that the health of those in creation finds its outlook in the request cache.
+        Map<UUID, Outlook> outlookOf = outlooks.of(initiativeRegister.all(ids));
         Map<UUID, Health> healthOf = health.of(ids);
         Map<UUID, Council> councils = councils(rows);
-        Map<UUID, Outlook> outlookOf = outlooks.of(initiativeRegister.all(ids));
         return rows.stream()
                 .filter(it -> healthOf.containsKey(it.id()))
                 .map(it -> new Line(

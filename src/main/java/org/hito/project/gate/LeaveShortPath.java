@@ -5,7 +5,6 @@ import org.hito.audit.AuditLog;
 import org.hito.project.ProjectAuditEvents;
 import org.hito.project.register.Project;
 import org.hito.project.register.ProjectAuditWriter;
-import org.hito.project.register.ProjectPath;
 import org.hito.project.register.Projects;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
@@ -28,7 +27,7 @@ public class LeaveShortPath {
         return projects.change(id, project -> {
             project.leaveShortPath();
             auditLog.record(ProjectAuditWriter.of(project, ProjectAuditEvents.LEFT_SHORT_PATH)
-                    .with(ProjectPath.VARIABLE, project.path().name()));
+                    .with("projectPath", project.path().name()));
             return project;
         });
     }

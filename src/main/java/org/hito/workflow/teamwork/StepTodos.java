@@ -9,12 +9,14 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hito.audit.AuditLog;
 import org.hito.identity.PersonView;
 import org.hito.platform.CurrentUser;
+import org.hito.platform.RequestCache;
 import org.hito.platform.community.CommunityCalendar;
 import org.hito.workflow.WorkflowAuditEvents;
 import org.hito.workflow.task.StepTargets;
@@ -28,6 +30,8 @@ import org.springframework.transaction.annotation.Transactional;
 /** Records who is responsible for a step of a creation phase, as a to-do of that person. Callers check the permission. */
 @Component
 public class StepTodos implements StepOwners, StepTargets {
+
+    private record OfSteps(Set<UUID> initiatives) {}
 
     private final TodoTable table;
     private final Colleagues colleagues;
@@ -59,7 +63,7 @@ public class StepTodos implements StepOwners, StepTargets {
 
     /** The open and completed to-dos of the steps of several initiatives. */
     public List<Todo> in(Collection<UUID> initiatives) {
-        return table.ofSteps(initiatives);
+        return RequestCache.read(new OfSteps(new TreeSet<>(initiatives)), () -> table.ofSteps(initiatives));
     }
 
     /** The current user's open to-dos of steps, and those of their colleagues in these initiatives, by due date. */

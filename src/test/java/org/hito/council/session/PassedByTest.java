@@ -81,7 +81,7 @@ class PassedByTest {
         assertThat(fixture.last(council).tally().cast()).isEqualTo(2);
         assertThat(differences(council)).isEmpty();
         assertThat(page(council.director(), "/initiatives/" + council.initiative() + "/history"))
-                .contains("con los votos ya emitidos: 2");
+                .contains("y los votos ya emitidos: 2");
 
         rewrite(round, council.seats().get(1), Vote.ABSTAIN);
         assertThat(differences(council))

@@ -377,8 +377,11 @@ class GlobalSearchIT {
                             !found.contains(it) && it.url().endsWith(it.id().toString()));
             for (SearchHit hit : Stream.concat(found.stream().limit(PAGES_PER_TYPE), hidden.limit(PAGES_PER_TYPE))
                     .toList()) {
-                int status = open(user, hit.url()).getStatus();
-                if ((status == 200) != found.contains(hit)) {
+                MockHttpServletResponse page = open(user, hit.url());
+                int status = page.getStatus();
+                // At a session's address, a team gets a page with only its own items.
+                boolean opens = status == 200 && !page.getContentAsString().contains("Puntos de sus iniciativas");
+                if (opens != found.contains(hit)) {
                     wrong.add(type + " " + hit.url() + " answers " + status);
                 }
             }
