@@ -73,11 +73,14 @@ class RemindOfStep implements ButtonCommand<TeamStep, None> {
 
     @Override
     public Permission precondition(TeamStep step) {
-        ChangeLog reminders = ChangeLog.ofInitiative(step.initiative().id(), WorkflowAuditEvents.TASK_STEP_REMINDED)
-                .about(step.step().form());
         return step.assignable()
                 .unless(recipient(step).isEmpty(), () -> new StateConflict("problem.step.nobody-to-remind"))
-                .and(limit.permission(reminders));
+                .and(limit.permission(reminders(step)));
+    }
+
+    static ChangeLog reminders(TeamStep step) {
+        return ChangeLog.ofInitiative(step.initiative().id(), WorkflowAuditEvents.TASK_STEP_REMINDED)
+                .about(step.step().form());
     }
 
     @Override

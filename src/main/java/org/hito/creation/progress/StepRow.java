@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param changedSources those that have changed since it was completed
  * @param correction the page that offers their differences, if the reader may correct it
  * @param candidates those to whom the reader can give it
+ * @param remindable whether the reader can remind the colleague for whom it waits
  */
 public record StepRow(
         TeamStep found,
@@ -31,7 +32,8 @@ public record StepRow(
         List<String> remarks,
         List<ChangedSources.Source> changedSources,
         @Nullable String correction,
-        List<PersonView> candidates) {
+        List<PersonView> candidates,
+        boolean remindable) {
 
     public PhaseStep step() {
         return found.step();
@@ -60,13 +62,6 @@ public record StepRow(
                 .filter(it -> it.assignee() != null)
                 .findFirst()
                 .orElse(null);
-    }
-
-    /** Whether the reader directs the initiative, and the step waits for a colleague in its team. */
-    public boolean isRemindable() {
-        return RemindOfStep.recipient(found, assignment)
-                .filter(to -> candidates.stream().anyMatch(it -> it.id().equals(to.person())))
-                .isPresent();
     }
 
     /** Whether the reader can write it now. */

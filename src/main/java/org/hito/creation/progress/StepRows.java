@@ -21,6 +21,7 @@ import org.hito.workflow.correction.ChangedSources;
 import org.hito.workflow.step.StepDraftTable;
 import org.hito.workflow.task.TaskRow;
 import org.hito.workflow.task.page.TaskCorrections;
+import org.hito.workflow.task.step.DailyReminderLimit;
 import org.hito.workflow.teamwork.StepTodos;
 import org.hito.workflow.teamwork.Todo;
 import org.jspecify.annotations.Nullable;
@@ -47,6 +48,7 @@ class StepRows {
     private final StepTodos todos;
     private final Remarks remarks;
     private final AssignStep assignStep;
+    private final DailyReminderLimit reminderLimit;
     private final People people;
     private final DateFormatter dates;
     private final MessageSource messages;
@@ -60,6 +62,7 @@ class StepRows {
             StepTodos todos,
             Remarks remarks,
             AssignStep assignStep,
+            DailyReminderLimit reminderLimit,
             People people,
             DateFormatter dates,
             MessageSource messages,
@@ -71,6 +74,7 @@ class StepRows {
         this.todos = todos;
         this.remarks = remarks;
         this.assignStep = assignStep;
+        this.reminderLimit = reminderLimit;
         this.people = people;
         this.dates = dates;
         this.messages = messages;
@@ -156,7 +160,14 @@ class StepRows {
                         .flatMap(task -> corrections.stream().flatMap(it -> it.page(task.facts()).stream()))
                         .findFirst()
                         .orElse(null),
-                candidates);
+                candidates,
+                RemindOfStep.recipient(found, todo.orElse(null))
+                                .filter(to -> candidates.stream()
+                                        .anyMatch(it -> it.id().equals(to.person())))
+                                .isPresent()
+                        && reminderLimit
+                                .permission(RemindOfStep.reminders(found))
+                                .isGranted());
     }
 
     private static Optional<UUID> claimedOrDoneBy(PhaseStep step) {

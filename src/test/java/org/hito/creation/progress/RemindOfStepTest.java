@@ -93,6 +93,7 @@ class RemindOfStepTest {
 
         Answer.of(mvc, 302, MockMvcRequestBuilders.post(action).with(as.visitor(director)));
         assertThat(reminders(colleague)).isEqualTo(1);
+        assertThat(api.page(director, team.home())).as("until tomorrow").doesNotContain(action);
     }
 
     @Test
