@@ -77,10 +77,11 @@ class EveryRecordTypeTest {
     LiveTables tables;
 
     static Stream<Named<RecordSample>> samples() throws ClassNotFoundException {
-        return RecordSample.all().stream()
+        List<RecordSample> all = RecordSample.all().stream()
                 .filter(it -> it.type().matches(System.getProperty("record.type", ".*")))
                 .sorted(Comparator.comparing(RecordSample::type))
-                .map(it -> Named.of(it.type(), it));
+                .toList();
+        return Depth.sample(all, 10).stream().map(it -> Named.of(it.type(), it));
     }
 
     @ParameterizedTest

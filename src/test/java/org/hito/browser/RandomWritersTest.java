@@ -54,7 +54,7 @@ class RandomWritersTest {
     private boolean completed;
 
     static IntStream seeds() {
-        return IntStream.range(0, 200);
+        return IntStream.range(0, Depth.of(25, 200));
     }
 
     @ParameterizedTest

@@ -36,7 +36,7 @@ import org.springframework.test.web.servlet.assertj.MockMvcTester;
 
 /** Forges a value of every compared record type, and expects the alarm and every warning that its declaration implies. */
 @DemoTest
-@AtDepth(Depth.CI)
+@AtDepth(Depth.THOROUGH)
 class ForgedRecordWarningsIT {
 
     /** Keeps constants and ids as they are, and JSON valid, as a forger would. */

@@ -20,6 +20,6 @@ class RandomRoutesIT {
 
     @TestFactory
     Stream<DynamicTest> theResultDoesNotDependOnTheRoute() {
-        return new Routes(context, Storylines.standard()).tests(Depth.of(4, 32, 200), EnumSet.allOf(Event.class));
+        return new Routes(context, Storylines.standard()).tests(Depth.of(4, 10, 200), EnumSet.allOf(Event.class));
     }
 }
