@@ -24,7 +24,10 @@ import org.hito.identity.PersonView;
 import org.hito.identity.Role;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.InitiativeAccess;
+import org.hito.initiative.InitiativeStatus;
 import org.hito.initiative.Initiatives;
+import org.hito.initiative.Team;
+import org.hito.initiative.TeamRole;
 import org.hito.initiative.list.InitiativeChoice;
 import org.hito.initiative.list.InitiativeChoices;
 import org.hito.organisation.OrganisationAuditEvents;
@@ -41,8 +44,8 @@ import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
 /**
- * The community's directory of organisations. Directors and professionals edit it; secretaries, auditors and members of
- * bodies read it. An organisation's initiatives are shown only if the reader may see them.
+ * The community's directory of organisations. Directors and professionals edit it; secretaries, auditors, members of
+ * bodies and whoever directs an open initiative read it. An organisation's initiatives are shown only if the reader may see them.
  */
 @Component
 public class Organisations implements SubjectLoader<Organisation> {
@@ -65,6 +68,7 @@ public class Organisations implements SubjectLoader<Organisation> {
     private final Initiatives initiatives;
     private final InitiativeChoices choices;
     private final InitiativeAccess access;
+    private final Team team;
     private final People people;
     private final AuditLog auditLog;
     private final Clock clock;
@@ -78,6 +82,7 @@ public class Organisations implements SubjectLoader<Organisation> {
             Initiatives initiatives,
             InitiativeChoices choices,
             InitiativeAccess access,
+            Team team,
             People people,
             AuditLog auditLog,
             Clock clock,
@@ -89,6 +94,7 @@ public class Organisations implements SubjectLoader<Organisation> {
         this.initiatives = initiatives;
         this.choices = choices;
         this.access = access;
+        this.team = team;
         this.people = people;
         this.auditLog = auditLog;
         this.clock = clock;
@@ -340,7 +346,15 @@ public class Organisations implements SubjectLoader<Organisation> {
     public boolean mayRead() {
         PersonView person = people.current();
         return READERS.stream().anyMatch(person::has)
-                || !access.bodiesOf(person.id()).isEmpty();
+                || !access.bodiesOf(person.id()).isEmpty()
+                || directsAnInitiative(person.id());
+    }
+
+    /** A successor or an acting director needs no role in the community. */
+    private boolean directsAnInitiative(UUID person) {
+        return team.membershipsOf(person).stream()
+                .filter(it -> it.role() == TeamRole.DIRECTOR)
+                .anyMatch(it -> asOfReader.now(() -> initiatives.status(it.initiative())) != InitiativeStatus.CLOSED);
     }
 
     public void requireReader() {
