@@ -112,13 +112,19 @@ public final class TaskListSql {
                         personKeys.inMany() ? ofPhase : ofPhase + ofOwnTeams, FREE, "", personKeys.to("a.key")));
     }
 
-    /** Selects the ids of those due before {@code :dueBefore}: all of them, or at least as many as the cap. */
+    /**
+     * Selects the ids of those due before {@code :dueBefore}: all of them, or at least as many as the cap. A step that was given
+     * to somebody counts as their to-do instead, and for a colleague who took it by the to-do's date, up to {@code :until}.
+     */
     public static String ids(Audience.PersonKeys personKeys, int cap) {
-        return atMost(
-                cap,
-                "SELECT DISTINCT task FROM ("
-                        + first(personKeys, KEYS, ROWS, "AND a.due < (SELECT CAST(:dueBefore AS timestamptz))", FREE)
-                        + ") AS found");
+        String todo = "SELECT 1 FROM inbox_todo d WHERE d.initiative = t.initiative AND d.step = t.form AND NOT d.done";
+        String due = "AND a.due < (SELECT CAST(:dueBefore AS timestamptz))";
+        String notGiven = first(personKeys, KEYS, ROWS, due, FREE + " AND NOT EXISTS (" + todo + ")");
+        return atMost(cap, """
+                SELECT DISTINCT task FROM (%s UNION ALL
+                  SELECT t.id FROM inbox_task t WHERE %s AND t.state = 'OPEN' AND NOT t.held
+                    AND EXISTS (%s AND d.assignee <> t.assignee AND d.due <= (SELECT :until))) AS found
+                """.formatted(notGiven, MINE, todo));
     }
 
     private static String first(Audience.PersonKeys personKeys, String keys, String rows, String on, String which) {

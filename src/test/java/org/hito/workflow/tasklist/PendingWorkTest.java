@@ -102,6 +102,32 @@ class PendingWorkTest {
     }
 
     @Test
+    void theMenuCountsAGivenStepOnceAndByItsTarget() {
+        StepsClient steps = new StepsClient(api, stage);
+        String step = "formulate-hypothesis";
+        UUID colleague = creation.member(stage, "PROFESSIONAL");
+        pass(400);
+        todo("Hoy", 0);
+        int withTheStep = Integer.parseInt(badge());
+
+        steps.assign(204, director, step, director, calendar.today().plusDays(2));
+        assertThat(badge()).isEqualTo(String.valueOf(withTheStep));
+
+        steps.assign(204, director, step, director, calendar.today().plusDays(30));
+        assertThat(badge()).isEqualTo(String.valueOf(withTheStep - 1));
+
+        steps.assign(204, director, step, colleague, calendar.today().plusDays(2));
+        assertThat(badge()).isEqualTo(String.valueOf(withTheStep - 1));
+
+        api.call(
+                200,
+                director,
+                "POST /api/tasks/" + creation.open(stage).getFirst().id() + "/claim",
+                null);
+        assertThat(badge()).isEqualTo(String.valueOf(withTheStep));
+    }
+
+    @Test
     void theOpenStepFollowsSeveralPagesOfOverdueWorkExactlyOnce() {
         IntStream.range(0, 9).forEach(it -> todo("Vencido " + it, it));
         todo("Lejano", 200);
