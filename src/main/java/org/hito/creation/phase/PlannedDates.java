@@ -67,10 +67,8 @@ public class PlannedDates {
     /** Postpones a launch that would not move with the third milestone. */
     void postponeLaunch(Initiative initiative, UnaryOperator<LocalDate> later) {
         LaunchDates.LaunchDate date = launches.of(initiative.id());
-        boolean fixed = date.chosen() != null
-                || initiative.milestone(Phase.STRUCTURING).status().approved();
         LocalDate day = later.apply(date.planned());
-        if (initiative.launchedOn() == null && fixed && day.isAfter(date.planned())) {
+        if (initiative.launchedOn() == null && date.isFixed(initiative) && day.isAfter(date.planned())) {
             planLaunch(initiative.id(), day);
         }
     }

@@ -120,12 +120,10 @@ final class Forecaster {
         if (initiative.launchedOn() != null || third == null) {
             return new Launch(launchedElsewhere() ? null : date.planned(), initiative.launchedOn(), null);
         }
-        boolean fixed = date.chosen() != null
-                || initiative.milestone(Phase.STRUCTURING).status().approved();
         return new Launch(
                 date.planned(),
                 null,
-                fixed
+                date.isFixed(initiative)
                         ? third.notBefore(date.planned())
                         : third.map(it -> it.plusDays(LaunchDates.DAYS_AFTER_MILESTONE)));
     }

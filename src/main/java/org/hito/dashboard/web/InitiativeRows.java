@@ -43,15 +43,9 @@ class InitiativeRows {
             return new Line(row, phases, health, lateBy, dates);
         }
 
-        /** The day of the launch, or else the middle of its forecast. */
         @Nullable
         LocalDate launch() {
-            Outlook.Launch launch = outlook == null ? null : outlook.launch();
-            return launch == null
-                    ? null
-                    : launch.forecast() == null
-                            ? launch.held()
-                            : launch.forecast().middle();
+            return outlook == null ? null : outlook.launch().day();
         }
 
         public Level level() {

@@ -4,6 +4,8 @@ import java.time.LocalDate;
 import java.util.Collection;
 import java.util.List;
 import java.util.UUID;
+import org.hito.initiative.Initiative;
+import org.hito.initiative.Phase;
 import org.hito.platform.community.CommunityCalendar;
 import org.hito.platform.sql.Rows;
 import org.jspecify.annotations.Nullable;
@@ -31,7 +33,13 @@ public class LaunchDates {
 
     /** @param chosen the day that the director has set, or null */
     public record LaunchDate(
-            UUID initiative, LocalDate planned, @Nullable LocalDate chosen) {}
+            UUID initiative, LocalDate planned, @Nullable LocalDate chosen) {
+
+        /** Whether the launch no longer moves with the third milestone. */
+        public boolean isFixed(Initiative of) {
+            return chosen != null || of.milestone(Phase.STRUCTURING).status().approved();
+        }
+    }
 
     private final JdbcClient jdbc;
     private final CommunityCalendar calendar;

@@ -62,6 +62,11 @@ public record Outlook(
             @Nullable LocalDate held,
             @Nullable DayRange forecast) {
 
+        /** The day on which it took place, or else the middle of its forecast. */
+        public @Nullable LocalDate day() {
+            return forecast == null ? held : forecast.middle();
+        }
+
         public long daysLate() {
             return forecast == null || planned == null ? 0 : forecast.daysAfter(planned);
         }

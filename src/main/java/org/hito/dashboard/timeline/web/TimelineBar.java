@@ -89,7 +89,7 @@ public record TimelineBar(
         }
         boolean operates = status == InitiativeStatus.OPERATING && from.isBefore(calendar.today());
         DayRange range = line.outlook().launch().forecast();
-        LocalDate launch = range == null ? line.outlook().launch().held() : range.middle();
+        LocalDate launch = line.outlook().launch().day();
         return new TimelineBar(
                 line,
                 legs,
