@@ -146,10 +146,13 @@ public class MyTasks {
     }
 
     /** The open steps of the creation phases in the current user's teams, by due date. */
-    public List<TaskView> ofPhases(int limit) {
-        UUID person = currentUser.person();
-        List<TaskRow> rows = queries.ofPhases(audience.of(person), limit);
-        return rows.isEmpty() ? List.of() : views(rows, person);
+    public List<TaskRow> ofPhases(int limit) {
+        return queries.ofPhases(audience.of(currentUser.person()), limit);
+    }
+
+    /** @param rows tasks of the current user */
+    public List<TaskView> views(List<TaskRow> rows) {
+        return rows.isEmpty() ? List.of() : views(rows, currentUser.person());
     }
 
     private List<TaskView> views(List<TaskRow> rows, UUID person) {
@@ -167,7 +170,7 @@ public class MyTasks {
     public List<TaskView> named(Predicate<String> test) {
         List<TaskRow> rows =
                 dueFirst().stream().filter(it -> test.test(taskNames.of(it))).toList();
-        return rows.isEmpty() ? List.of() : views(rows, currentUser.person());
+        return views(rows);
     }
 
     /** The names that {@link #named} tests. */

@@ -4,9 +4,8 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Objects;
+import java.util.Map;
 import java.util.Set;
-import java.util.UUID;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.hito.platform.CurrentUser;
@@ -14,6 +13,7 @@ import org.hito.platform.community.CommunityCalendar;
 import org.hito.workflow.engine.Models;
 import org.hito.workflow.step.DeployedSteps;
 import org.hito.workflow.task.MyTasks;
+import org.hito.workflow.task.TaskRow;
 import org.hito.workflow.teamwork.StepTodos;
 import org.hito.workflow.teamwork.Todo;
 import org.springframework.context.i18n.LocaleContextHolder;
@@ -52,30 +52,25 @@ class OpenStepFinder {
 
     /** Late steps come first, then what the user can complete, what they should draft, and the open steps of colleagues. */
     OpenSteps find(Function<MyTasks.TaskView, PendingItem> asItem) {
-        List<MyTasks.TaskView> open = tasks.ofPhases(MOST_OPEN);
-        List<Todo> todos = stepTodos.openWithColleaguesIn(
-                open.stream().map(OpenStepFinder::initiative).toList());
+        List<TaskRow> open = tasks.ofPhases(MOST_OPEN);
+        Map<String, Todo> todos = stepTodos.openOf(open);
         List<PendingItem> own = new ArrayList<>();
         List<PendingItem> free = new ArrayList<>();
         List<PendingItem> ofColleagues = new ArrayList<>();
         Set<String> ids = new HashSet<>();
-        for (MyTasks.TaskView task : open) {
+        for (MyTasks.TaskView task : tasks.views(open)) {
             PendingItem item = asItem.apply(task);
-            Todo todo = todos.stream()
-                    .filter(it -> it.initiative().equals(initiative(task))
-                            && task.form().equals(it.step()))
-                    .findFirst()
-                    .orElse(null);
+            Todo todo = todos.get(task.id());
             if (todo == null) {
                 (item.claimed() ? own : free).add(item);
             } else {
-                boolean isOwn = item.claimed() || isOwn(todo);
+                boolean isOwn = item.claimed() || todo.assignee().equals(currentUser.person());
                 (isOwn ? own : ofColleagues).add(withTarget(item, isOwn ? "" : " · " + todo.assigneeName(), todo));
                 ids.add(todo.id().toString());
             }
         }
-        List<PendingItem> ahead = todos.stream()
-                .filter(it -> isOwn(it) && !ids.contains(it.id().toString()))
+        List<PendingItem> ahead = stepTodos.openOfCurrentUser().stream()
+                .filter(it -> !ids.contains(it.id().toString()))
                 .limit(MOST_AHEAD)
                 .map(this::ahead)
                 .toList();
@@ -92,14 +87,6 @@ class OpenStepFinder {
                 .sorted(Comparator.comparing(it -> !it.overdue()))
                 .toList();
         return new OpenSteps(overdue, current, ids);
-    }
-
-    private boolean isOwn(Todo todo) {
-        return todo.assignee().equals(currentUser.person());
-    }
-
-    private static UUID initiative(MyTasks.TaskView step) {
-        return Objects.requireNonNull(step.initiative()).id();
     }
 
     private PendingItem withTarget(PendingItem task, String owner, Todo todo) {

@@ -66,9 +66,9 @@ public class StepTodos implements StepOwners, StepTargets {
         return RequestCache.read(new OfSteps(new TreeSet<>(initiatives)), () -> table.ofSteps(initiatives));
     }
 
-    /** The current user's open to-dos of steps, and those of their colleagues in these initiatives, by due date. */
-    public List<Todo> openWithColleaguesIn(Collection<UUID> initiatives) {
-        return table.openOfSteps(initiatives, currentUser.person());
+    /** The current user's open to-dos of steps, by due date. */
+    public List<Todo> openOfCurrentUser() {
+        return table.openOfSteps(currentUser.person());
     }
 
     /** The open to-do of a step. */

@@ -116,14 +116,13 @@ class TodoTable {
                 .list();
     }
 
-    List<Todo> openOfSteps(Collection<UUID> initiatives, UUID person) {
+    List<Todo> openOfSteps(UUID person) {
         return jdbc.sql(ALL + """
-                                WHERE t.step IS NOT NULL AND NOT t.done AND (t.initiative = ANY (:initiatives) OR t.assignee = :person)
+                                WHERE t.step IS NOT NULL AND NOT t.done AND t.assignee = :person
                                   AND i.status NOT IN ('ON_HOLD', 'CLOSED')
                                   AND EXISTS (SELECT 1 FROM %s m WHERE m.initiative = t.initiative AND m.person = :person)
                                 ORDER BY t.due, t.id
                                 """.formatted(Team.TODAY))
-                .param("initiatives", initiatives.toArray(UUID[]::new))
                 .param("person", person)
                 .query(ROW)
                 .list();
