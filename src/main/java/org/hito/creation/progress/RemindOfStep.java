@@ -4,7 +4,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
-import java.util.stream.Stream;
 import org.hito.audit.AuditEntry;
 import org.hito.audit.AuditLog;
 import org.hito.audit.AuditStream;
@@ -23,8 +22,7 @@ import org.hito.workflow.task.step.DailyReminderLimit;
 import org.hito.workflow.task.step.PlannedTask;
 import org.hito.workflow.teamwork.Colleagues;
 import org.hito.workflow.teamwork.StepTodos;
-import org.hito.workflow.teamwork.Todo;
-import org.jspecify.annotations.Nullable;
+import org.hito.workflow.teamwork.StepWorker;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.http.HttpStatus;
 
@@ -37,9 +35,6 @@ import org.springframework.http.HttpStatus;
         errors = CommandRoute.Errors.ALL,
         notice = "phase.reminded")
 class RemindOfStep implements ButtonCommand<TeamStep, None> {
-
-    /** @param path the page of their task or to-do */
-    record Recipient(UUID person, String path) {}
 
     private final InitiativeAccess access;
     private final StepTodos todos;
@@ -73,12 +68,12 @@ class RemindOfStep implements ButtonCommand<TeamStep, None> {
 
     @Override
     public Permission precondition(TeamStep step) {
-        return step.assignable()
-                .unless(recipient(step).isEmpty(), () -> new StateConflict("problem.step.nobody-to-remind"))
-                .and(limit.permission(reminders(step)));
+        Permission waits = step.assignable()
+                .unless(recipient(step).isEmpty(), () -> new StateConflict("problem.step.nobody-to-remind"));
+        return waits.isGranted() ? limit.permission(reminders(step)) : waits;
     }
 
-    static ChangeLog reminders(TeamStep step) {
+    private static ChangeLog reminders(TeamStep step) {
         return ChangeLog.ofInitiative(step.initiative().id(), WorkflowAuditEvents.TASK_STEP_REMINDED)
                 .about(step.step().form());
     }
@@ -86,7 +81,7 @@ class RemindOfStep implements ButtonCommand<TeamStep, None> {
     @Override
     public None execute(TeamStep step) {
         UUID initiative = step.initiative().id();
-        Recipient to = recipient(step).orElseThrow();
+        StepWorker to = recipient(step).orElseThrow();
         PlannedTask planned = step.step().planned();
         notifications.withdraw(WorkflowAuditEvents.TASK_STEP_REMINDED, initiative, Map.of("path", to.path()));
         colleagues.send(
@@ -102,21 +97,13 @@ class RemindOfStep implements ButtonCommand<TeamStep, None> {
         return None.NONE;
     }
 
-    private Optional<Recipient> recipient(TeamStep step) {
+    /** The colleague for whom the step waits. Never the reader. */
+    private Optional<StepWorker> recipient(TeamStep step) {
         UUID initiative = step.initiative().id();
-        return recipient(step, todos.in(initiative).get(step.step().form()))
+        return StepWorker.of(
+                        step.step().open(), todos.in(initiative).get(step.step().form()))
+                .filter(to -> !to.person().equals(step.reader()))
                 .filter(to -> colleagues.of(initiative).stream()
                         .anyMatch(it -> it.id().equals(to.person())));
-    }
-
-    /** Who has claimed the step, or else was given it and has not finished their part. Never the reader. */
-    static Optional<Recipient> recipient(TeamStep step, @Nullable Todo assignment) {
-        return step.step().open().stream()
-                .flatMap(task -> Stream.ofNullable(task.assignee()).map(it -> new Recipient(it, "/tasks/" + task.id())))
-                .findFirst()
-                .or(() -> Optional.ofNullable(assignment)
-                        .filter(it -> !it.done())
-                        .map(it -> new Recipient(it.assignee(), it.path())))
-                .filter(it -> !it.person().equals(step.reader()));
     }
 }

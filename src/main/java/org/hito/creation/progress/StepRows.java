@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.hito.command.Commands;
 import org.hito.creation.phase.PhaseModels;
 import org.hito.creation.phase.Remarks;
 import org.hito.creation.phase.VoteDelayMessages;
@@ -21,8 +22,8 @@ import org.hito.workflow.correction.ChangedSources;
 import org.hito.workflow.step.StepDraftTable;
 import org.hito.workflow.task.TaskRow;
 import org.hito.workflow.task.page.TaskCorrections;
-import org.hito.workflow.task.step.DailyReminderLimit;
 import org.hito.workflow.teamwork.StepTodos;
+import org.hito.workflow.teamwork.StepWorker;
 import org.hito.workflow.teamwork.Todo;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ObjectProvider;
@@ -48,7 +49,7 @@ class StepRows {
     private final StepTodos todos;
     private final Remarks remarks;
     private final AssignStep assignStep;
-    private final DailyReminderLimit reminderLimit;
+    private final Commands commands;
     private final People people;
     private final DateFormatter dates;
     private final MessageSource messages;
@@ -62,7 +63,7 @@ class StepRows {
             StepTodos todos,
             Remarks remarks,
             AssignStep assignStep,
-            DailyReminderLimit reminderLimit,
+            Commands commands,
             People people,
             DateFormatter dates,
             MessageSource messages,
@@ -74,7 +75,7 @@ class StepRows {
         this.todos = todos;
         this.remarks = remarks;
         this.assignStep = assignStep;
-        this.reminderLimit = reminderLimit;
+        this.commands = commands;
         this.people = people;
         this.dates = dates;
         this.messages = messages;
@@ -99,7 +100,7 @@ class StepRows {
         Map<String, Todo> assigned = todos.in(initiative);
         Set<UUID> named = Stream.of(
                         steps.stream().flatMap(it -> it.holders().stream()),
-                        listed.stream().flatMap(it -> claimedOrDoneBy(it).stream()),
+                        listed.stream().flatMap(it -> responsible(it, null).stream()),
                         drafted.values().stream().map(StepDraftTable.Summary::savedBy),
                         assigned.values().stream().map(Todo::assignee))
                 .flatMap(it -> it)
@@ -144,7 +145,7 @@ class StepRows {
         return new StepRow(
                 found,
                 step.state() == StepState.NOT_STARTED && draft != null ? StepState.DRAFTED : step.state(),
-                claimedOrDoneBy(step)
+                responsible(step, todo.orElse(null))
                         .or(() -> todo.map(Todo::assignee))
                         .map(context.people::get)
                         .orElse(null),
@@ -161,21 +162,13 @@ class StepRows {
                         .findFirst()
                         .orElse(null),
                 candidates,
-                RemindOfStep.recipient(found, todo.orElse(null))
-                                .filter(to -> candidates.stream()
-                                        .anyMatch(it -> it.id().equals(to.person())))
-                                .isPresent()
-                        && reminderLimit
-                                .permission(RemindOfStep.reminders(found))
-                                .isGranted());
+                commands.permits(RemindOfStep.class, found));
     }
 
-    private static Optional<UUID> claimedOrDoneBy(PhaseStep step) {
+    private static Optional<UUID> responsible(PhaseStep step, @Nullable Todo todo) {
         return step.state() == StepState.DONE
                 ? Optional.ofNullable(step.lastDone()).map(TaskRow::doneBy)
-                : step.open().stream()
-                        .flatMap(it -> Stream.ofNullable(it.assignee()))
-                        .findFirst();
+                : StepWorker.of(step.open(), todo).map(StepWorker::person);
     }
 
     private String note(PhaseStep step, StepDraftTable.@Nullable Summary draft, Context context) {

@@ -77,7 +77,7 @@ public class ReportLoader {
     /** Summarises the first initiatives by name, so that a page stays fast with any number of them. */
     @Transactional(readOnly = true)
     public Preview preview(InitiativeList.Filter filter, int limit, ReportPeriod period) {
-        PageOf<Timeline.Line> page = timeline.page(filter.forReport(), null, limit, 0);
+        PageOf<Timeline.Line> page = timeline.page(filter.forReport(), null, limit, Timeline.Pending.NONE);
         Loaded loaded = load(page.items(), period);
         return new Preview(
                 loaded.summary(),
@@ -90,7 +90,7 @@ public class ReportLoader {
     @Transactional(readOnly = true)
     public Report of(InitiativeList.Filter filter, ReportPeriod period, ReportPeriod decided) {
         Loaded loaded = load(
-                PageOf.all(after -> timeline.page(filter.forReport(), after, PageLimit.MAX, 0))
+                PageOf.all(after -> timeline.page(filter.forReport(), after, PageLimit.MAX, Timeline.Pending.NONE))
                         .toList(),
                 period);
         List<Timeline.Line> lines = loaded.summary().lines();

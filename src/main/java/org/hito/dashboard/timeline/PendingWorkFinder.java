@@ -31,6 +31,7 @@ import org.hito.workflow.task.TaskCaptions.TaskCaption;
 import org.hito.workflow.task.TaskNames;
 import org.hito.workflow.task.TaskRow;
 import org.hito.workflow.teamwork.StepTodos;
+import org.hito.workflow.teamwork.StepWorker;
 import org.hito.workflow.teamwork.Todo;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
@@ -83,29 +84,31 @@ class PendingWorkFinder {
      *
      * @param open the tasks that the user may see
      * @param initiatives those whose work in progress the user may see
-     * @param most the maximum number of items listed per initiative; no details are loaded for the rest. A single one is what holds up the phase
+     * @param listed the items to list; no details are loaded for the rest
      */
-    Map<UUID, List<PendingWorkItem>> of(List<TaskRow> open, Collection<UUID> initiatives, int most) {
+    Map<UUID, List<PendingWorkItem>> of(List<TaskRow> open, Collection<UUID> initiatives, Timeline.Pending listed) {
+        boolean byRank = listed == Timeline.Pending.BLOCKING;
         Map<UUID, List<List<TaskRow>>> tasks = groupByRound(open).stream()
-                .sorted(Comparator.comparing((List<TaskRow> rows) -> most == 1 ? rank(rows.get(0)) : 0)
-                        .thenComparing(rows -> most == 1
+                .sorted(Comparator.comparing((List<TaskRow> rows) -> byRank ? rank(rows.get(0)) : 0)
+                        .thenComparing(rows -> byRank
                                 ? Objects.requireNonNullElse(rows.get(0).due(), CommunityCalendar.NEVER)
                                 : rows.get(0).created()))
                 .collect(groupingBy(rows -> Objects.requireNonNull(rows.get(0).initiative())));
-        List<List<TaskRow>> oldest =
-                tasks.values().stream().flatMap(it -> it.stream().limit(most)).toList();
+        List<List<TaskRow>> oldest = tasks.values().stream()
+                .flatMap(it -> it.stream().limit(listed.limit))
+                .toList();
         List<Found> found = Stream.concat(ofTasks(oldest).stream(), withoutTask(initiatives))
                 .toList();
         Map<UUID, PersonView> known =
                 people.all(found.stream().flatMap(it -> it.people().stream()).collect(toSet()));
         Map<UUID, List<PendingWorkItem>> waits = new HashMap<>();
         found.stream()
-                .sorted(Comparator.comparing((Found it) -> most == 1 ? it.rank() : 0)
+                .sorted(Comparator.comparing((Found it) -> byRank ? it.rank() : 0)
                         .thenComparing(it -> it.waiting().since()))
                 .collect(groupingBy(it -> Objects.requireNonNull(it.initiative())))
                 .forEach((initiative, its) -> {
                     List<PendingWorkItem> longest = its.stream()
-                            .limit(most)
+                            .limit(listed.limit)
                             .map(it -> it.waiting().who().isEmpty()
                                     ? it.waiting().withAssignees(displayNames(it.people(), known))
                                     : it.waiting())
@@ -139,9 +142,10 @@ class PendingWorkFinder {
         return together.stream()
                 .map(rows -> {
                     TaskRow row = rows.get(0);
-                    // An assigned step waits for its writer, and is due on her day.
+                    // An assigned step is due on its target date, whoever has claimed it.
                     Optional<Todo> todo = Optional.ofNullable(assigned.get(row.id()));
-                    Set<UUID> people = todo.map(it -> Set.of(it.assignee()))
+                    Set<UUID> people = todo.flatMap(it -> StepWorker.of(rows, it))
+                            .map(it -> Set.of(it.person()))
                             .orElseGet(() -> rows.stream()
                                     .flatMap(it -> who.getOrDefault(it.id(), Set.of()).stream())
                                     .collect(toSet()));

@@ -44,7 +44,6 @@ public class Timeline {
      *
      * @param lateBy working days since the planned end of the current phase; 0 if it is not late or is on hold
      * @param waiting the pending work, oldest first
-     *
      * @param council the deciding council; null if the initiative is closed or has none
      */
     public record Line(
@@ -52,7 +51,6 @@ public class Timeline {
             int lateBy,
             Outlook outlook,
             List<PendingWorkItem> waiting,
-
             Health health,
             @Nullable Council council) {
 
@@ -67,6 +65,21 @@ public class Timeline {
 
     /** @param next the next convened session, or null */
     public record Council(UUID id, String name, @Nullable Next next) {}
+
+    /** Which pending items are listed for each initiative. */
+    public enum Pending {
+        NONE(0),
+        /** The one that holds up the phase most. */
+        BLOCKING(1),
+        /** Oldest first. */
+        ALL(Integer.MAX_VALUE);
+
+        final int limit;
+
+        Pending(int limit) {
+            this.limit = limit;
+        }
+    }
 
     private final InitiativeList initiatives;
     private final Outlooks outlooks;
@@ -110,25 +123,19 @@ public class Timeline {
 
     /** Sorted by name. Omits initiatives of which the user may see only the name. */
     @Transactional(readOnly = true)
-    public PageOf<Line> page(InitiativeList.Filter filter, @Nullable String after, int limit) {
-        return page(filter, after, limit, Integer.MAX_VALUE);
-    }
-
-    /** @param maxPendingItems the maximum number of pending items listed per initiative. If it is one, that item is what holds up the phase */
-    @Transactional(readOnly = true)
-    public PageOf<Line> page(InitiativeList.Filter filter, @Nullable String after, int limit, int maxPendingItems) {
+    public PageOf<Line> page(InitiativeList.Filter filter, @Nullable String after, int limit, Pending pending) {
         return initiatives
                 .page(filter, after, limit)
-                .with(found -> lines(found.stream().filter(Row::whole).toList(), maxPendingItems));
+                .with(found -> lines(found.stream().filter(Row::whole).toList(), pending));
     }
 
     /** Those of these initiatives that the user may see, without their pending items. */
     @Transactional(readOnly = true)
     public List<Line> of(Collection<UUID> ids) {
-        return lines(initiatives.withIds(ids).stream().filter(Row::whole).toList(), 0);
+        return lines(initiatives.withIds(ids).stream().filter(Row::whole).toList(), Pending.NONE);
     }
 
-    private List<Line> lines(List<Row> rows, int maxPendingItems) {
+    private List<Line> lines(List<Row> rows, Pending pending) {
         Set<UUID> ids = rows.stream().map(Row::id).collect(toSet());
         if (ids.isEmpty()) {
             return List.of();
@@ -142,7 +149,7 @@ public class Timeline {
                         .filter(it -> atWork.contains(it.initiative()) || itemsInVote.contains(it.businessKey()))
                         .toList(),
                 atWork,
-                maxPendingItems);
+                pending);
         // Read first, so that the health of those in creation finds its outlook in the request cache.
         Map<UUID, Outlook> outlookOf = outlooks.of(initiativeRegister.all(ids));
         Map<UUID, Health> healthOf = health.of(ids);

@@ -2,16 +2,19 @@ package org.hito.creation.progress;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import org.hito.creation.phase.CreationFixture;
 import org.hito.creation.phase.CreationFixture.Stage;
+import org.hito.initiative.Phase;
 import org.hito.platform.MovableClock;
 import org.hito.platform.community.CommunityCalendar;
 import org.hito.testing.Answer;
 import org.hito.testing.Api;
 import org.hito.testing.As;
 import org.hito.testing.HitoTest;
+import org.hito.testing.Statements;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
@@ -130,6 +133,45 @@ class RemindOfStepTest {
 
         assertThat(reminders(colleague)).isEqualTo(1);
         assertThat(reminders(director)).isZero();
+    }
+
+    @Test
+    void theTimelineAndThePhaseNameTheColleagueWhoTookTheTask() {
+        assign(FIRST, director);
+        assertThat(namedForTheFirstStep()).containsExactly(name(director), team.username(director));
+
+        api.call(
+                200,
+                colleague,
+                "POST /api/tasks/" + creation.open(stage).getFirst().id() + "/claim",
+                null);
+
+        assertThat(name(colleague)).isNotEqualTo(name(director));
+        assertThat(namedForTheFirstStep()).containsExactly(name(colleague), team.username(colleague));
+    }
+
+    @Test
+    void thePageReadsTheRemindersOfAllStepsOnce() throws Exception {
+        assign(FIRST, colleague);
+        remind(204, director, SECOND);
+
+        assertThat(Statements.of(() -> assertThat(api.page(director, team.home()))
+                        .contains(FIRST + "/remind")
+                        .doesNotContain(SECOND + "/remind")))
+                .filteredOn(it -> it.sql().contains("jsonb_each_text(audit_readable"))
+                .hasSize(1);
+    }
+
+    private List<String> namedForTheFirstStep() {
+        JsonNode timeline = api.get(
+                director, "/api/portfolio?q=" + creation.initiative(stage).reference());
+        return List.of(
+                timeline.at("/items/0/waitingFor/0/who/0").asString(),
+                team.phase(Phase.MOBILISATION).at("/steps/0/responsible").asString());
+    }
+
+    private String name(UUID person) {
+        return api.get(person, "/api/me").path("displayName").asString();
     }
 
     private void assign(String step, UUID person) {

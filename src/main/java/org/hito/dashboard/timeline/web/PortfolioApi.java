@@ -105,7 +105,8 @@ class PortfolioApi {
                 q,
                 late,
                 mine);
-        return timeline.page(filter, after, PageLimit.of(limit)).map(this::json);
+        return timeline.page(filter, after, PageLimit.of(limit), Timeline.Pending.ALL)
+                .map(this::json);
     }
 
     private PortfolioJson json(Line line) {

@@ -44,7 +44,7 @@ class TimelinePage {
     String cockpit(
             InitiativeFilterParams filterParams, @RequestParam(required = false) @Nullable String after, Model model) {
         Filter filter = filterParams.toFilter();
-        PageOf<Line> page = timeline.page(filter, after, PageLimit.DEFAULT, 1);
+        PageOf<Line> page = timeline.page(filter, after, PageLimit.DEFAULT, Timeline.Pending.BLOCKING);
         List<Line> lines = page.items().stream().sorted(LATEST_FIRST).toList();
         TimeAxis axis = new TimeAxis(TimelineBar.days(lines, calendar), calendar.today());
         RecordList<Line> list = lists.of("initiatives", lines).withoutExport();

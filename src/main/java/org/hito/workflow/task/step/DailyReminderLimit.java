@@ -4,6 +4,7 @@ import java.util.Optional;
 import org.hito.audit.ChangeLog;
 import org.hito.audit.LastChanges;
 import org.hito.platform.Permission;
+import org.hito.platform.community.CommunityCalendar;
 import org.hito.platform.i18n.DateFormatter;
 import org.hito.platform.problem.StateConflict;
 import org.springframework.stereotype.Component;
@@ -16,10 +17,12 @@ import org.springframework.stereotype.Component;
 public class DailyReminderLimit {
     private final LastChanges changes;
     private final DateFormatter dateFormatter;
+    private final CommunityCalendar calendar;
 
-    DailyReminderLimit(LastChanges changes, DateFormatter dateFormatter) {
+    DailyReminderLimit(LastChanges changes, DateFormatter dateFormatter, CommunityCalendar calendar) {
         this.changes = changes;
         this.dateFormatter = dateFormatter;
+        this.calendar = calendar;
     }
 
     /** @param reminders the audit entries of the reminders about one thing */
@@ -30,7 +33,7 @@ public class DailyReminderLimit {
     public Permission permission(ChangeLog reminders) {
         return Permission.granted()
                 .unless(
-                        last(reminders).filter(it -> dateFormatter.isToday(it.at())),
+                        changes.since(reminders, calendar.startOf(calendar.today())),
                         it -> StateConflict.harmless("problem.reminded-today", it.by(), dateFormatter.moment(it.at())));
     }
 }
