@@ -36,6 +36,7 @@ public final class StatementLedger {
      */
     public record Pledge(
             UUID id,
+            UUID organisation,
             UUID initiative,
             @Nullable UUID project,
             String purpose,

@@ -1,6 +1,7 @@
 package org.hito.finance.statement;
 
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
@@ -41,13 +42,13 @@ public class StatementQueries {
         this.outcomes = outcomes;
     }
 
-    /** The funder's pledges to initiatives that the current user works in or audits, oldest first, including withdrawn ones. */
-    public List<Pledge> pledges(UUID funder, StatementScope scope, int limit) {
+    /** The funders' pledges to initiatives that the current user works in or audits, oldest first, including withdrawn ones. */
+    public List<Pledge> pledges(Collection<UUID> funders, StatementScope scope, int limit) {
         String condition =
                 "(SELECT %s FROM initiative_view i WHERE i.id = it.initiative)".formatted(InitiativeAccess.SEEN)
                         + (scope.initiative() == null ? "" : " AND initiative = :initiative")
                         + (scope.chosen().isEmpty() ? "" : " AND id = ANY (:chosen)");
-        return access.bindWithoutSeats(select(funder, condition, limit))
+        return access.bindWithoutSeats(select(funders, condition, limit))
                 .param("initiative", scope.initiative())
                 .param("chosen", scope.chosen().toArray(UUID[]::new))
                 .query(Rows.of(Pledge.class))
@@ -57,7 +58,7 @@ public class StatementQueries {
     /** Returns the funder's pledges in these initiatives, regardless of the current user and without those of trials. */
     List<Pledge> pledgesIn(UUID funder, List<UUID> initiatives) {
         return select(
-                        funder,
+                        List.of(funder),
                         "initiative = ANY (:initiatives) AND " + Exclusion.reported("initiative"),
                         Integer.MAX_VALUE)
                 .param("initiatives", initiatives.toArray(UUID[]::new))
@@ -65,9 +66,9 @@ public class StatementQueries {
                 .list();
     }
 
-    private JdbcClient.StatementSpec select(UUID funder, String condition, int limit) {
+    private JdbcClient.StatementSpec select(Collection<UUID> funders, String condition, int limit) {
         return jdbc.sql("""
-                        SELECT id, initiative, project, purpose, in_kind, signed, until, evidence, currency, amount,
+                        SELECT id, organisation, initiative, project, purpose, in_kind, signed, until, evidence, currency, amount,
                           coalesce(pledged_on, (promised_at AT TIME ZONE :zone)::date) AS pledged_on,
                           (%s AT TIME ZONE :zone)::date AS ended_on, (%s AT TIME ZONE :zone)::date AS settled_on, NOT (%s) AS trial,
                           (SELECT coalesce(json_agg(json_build_object('replacedOn', day, 'amount', amount_before, 'purpose', purpose_before,
@@ -76,12 +77,12 @@ public class StatementQueries {
                           (SELECT coalesce(json_agg(json_build_object('day', day, 'amount', written_off)), '[]')
                            FROM contribution_write_off WHERE contribution = it.id) AS write_offs,
                           (withdrawn_at AT TIME ZONE :zone)::date AS withdrawn_on
-                        FROM contribution_now it WHERE organisation = :funder AND %s
+                        FROM contribution_now it WHERE organisation = ANY (:funders) AND %s
                         ORDER BY promised_at, purpose, id LIMIT :limit
                         """.formatted(
                         Contributions.ENDED_AT, Contributions.SETTLED_AT, Exclusion.reported("initiative"), condition))
                 .param("zone", calendar.zone().getId())
-                .param("funder", funder)
+                .param("funders", funders.toArray(UUID[]::new))
                 .param("limit", limit);
     }
 

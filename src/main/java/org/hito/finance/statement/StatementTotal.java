@@ -16,4 +16,10 @@ public record StatementTotal(
         BigDecimal spent,
         BigDecimal spentByProjects,
         BigDecimal settledAtClosure,
-        BigDecimal balance) {}
+        BigDecimal balance) {
+
+    /** Direct and shared. */
+    public BigDecimal expenses() {
+        return spent.add(spentByProjects);
+    }
+}

@@ -122,7 +122,7 @@ final class StatementSections {
                 .column("currency", it -> it.total().currency())
                 .column("pledged", it -> it.total().pledged())
                 .column("received", it -> it.total().received())
-                .column("expenses", it -> it.total().spent().add(it.total().spentByProjects()))
+                .column("expenses", it -> it.total().expenses())
                 .column("balance", it -> it.total().balance());
     }
 

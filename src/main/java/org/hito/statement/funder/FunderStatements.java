@@ -39,6 +39,9 @@ import org.springframework.stereotype.Component;
 @Component
 public class FunderStatements {
 
+    /** The totals of a statement, by currency. */
+    public record Totals(List<StatementTotal> cash, List<StatementTotal> inKind) {}
+
     private static final String NOT_FOUND = "problem.actor-not-found";
     private static final int MAX_CONTRIBUTIONS = 500;
 
@@ -91,8 +94,7 @@ public class FunderStatements {
         validate(scope);
         List<Pledge> pledges = readablePledges(funder, scope);
         StatementLedger statementLedger = queries.ledger(pledges, ids(pledges, Pledge::project));
-        List<StatementAccount> accounts = statementLedger.accounts(
-                pledges.stream().filter(it -> !it.trial()).toList(), scope);
+        List<StatementAccount> accounts = reported(statementLedger, pledges, scope);
         return new FunderStatement(
                 funder,
                 scope.from(),
@@ -108,6 +110,28 @@ public class FunderStatements {
                 trials(statementLedger.accounts(
                         pledges.stream().filter(Pledge::trial).toList(), scope)),
                 number);
+    }
+
+    /**
+     * The totals of several funders' statements for all time, in a fixed number of queries. A funder is left out if the
+     * current user may read none of its contributions.
+     *
+     * @param initiative null for all that the user may read
+     */
+    public Map<UUID, Totals> totalsByFunder(List<UUID> funderIds, @Nullable UUID initiative) {
+        StatementScope scope = new StatementScope(null, null, initiative, null);
+        List<Pledge> pledges = queries.pledges(funderIds, scope, Integer.MAX_VALUE);
+        StatementLedger ledger = queries.ledger(pledges, ids(pledges, Pledge::project));
+        return pledges.stream()
+                .collect(Collectors.groupingBy(
+                        Pledge::organisation, Collectors.collectingAndThen(Collectors.toList(), own -> {
+                            List<StatementAccount> accounts = reported(ledger, own, scope);
+                            return new Totals(totals(accounts, true), totals(accounts, false));
+                        })));
+    }
+
+    private static List<StatementAccount> reported(StatementLedger ledger, List<Pledge> pledges, StatementScope scope) {
+        return ledger.accounts(pledges.stream().filter(it -> !it.trial()).toList(), scope);
     }
 
     private static List<StatementTotal> totals(List<StatementAccount> accounts, boolean cash) {
@@ -136,7 +160,7 @@ public class FunderStatements {
     }
 
     private List<Pledge> readablePledges(Funder funder, StatementScope scope) {
-        List<Pledge> pledges = queries.pledges(funder.id(), scope, MAX_CONTRIBUTIONS + 1);
+        List<Pledge> pledges = queries.pledges(List.of(funder.id()), scope, MAX_CONTRIBUTIONS + 1);
         if (pledges.size() > MAX_CONTRIBUTIONS) {
             throw new BadInput("problem.statement-too-long", MAX_CONTRIBUTIONS);
         }

@@ -9,17 +9,12 @@ import org.hito.finance.statement.StatementPermissions;
 import org.hito.finance.statement.StatementScope;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
-import org.hito.initiative.Initiative;
-import org.hito.initiative.InitiativeAccess;
-import org.hito.initiative.page.InitiativeFrames;
-import org.hito.platform.Ids;
 import org.hito.platform.community.CommunityCalendar;
 import org.hito.platform.past.TodayOnly;
 import org.hito.platform.sql.PageLimit;
 import org.hito.statement.export.StatementLayout;
 import org.hito.statement.funder.FunderStatement;
 import org.hito.statement.funder.FunderStatements;
-import org.hito.statement.funder.Funders;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
@@ -28,17 +23,14 @@ import org.springframework.web.bind.annotation.ModelAttribute;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RequestParam;
 
-/** The pages that list funders and show each one's statement of how its contributions were used. */
+/** The pages that show a funder's statement of how its contributions were used. */
 @Controller
 class StatementPages {
 
     record IssuedRow(IssuedStatement statement, String issuer, boolean mayAnnul, boolean changed) {}
 
-    private final Funders funders;
     private final FunderStatements statements;
     private final StatementLayout layout;
-    private final InitiativeAccess access;
-    private final InitiativeFrames frames;
     private final IssuedStatements issued;
     private final StatementPermissions permissions;
     private final StatementDifferences differences;
@@ -46,40 +38,20 @@ class StatementPages {
     private final CommunityCalendar calendar;
 
     StatementPages(
-            Funders funders,
             FunderStatements statements,
             StatementLayout layout,
-            InitiativeAccess access,
-            InitiativeFrames frames,
             IssuedStatements issued,
             StatementPermissions permissions,
             StatementDifferences differences,
             People people,
             CommunityCalendar calendar) {
-        this.funders = funders;
         this.statements = statements;
         this.layout = layout;
-        this.access = access;
-        this.frames = frames;
         this.issued = issued;
         this.permissions = permissions;
         this.differences = differences;
         this.people = people;
         this.calendar = calendar;
-    }
-
-    @GetMapping("/statements")
-    String all(@RequestParam(required = false) @Nullable String after, Model model) {
-        model.addAttribute("page", funders.page(null, after));
-        return "statement/funders";
-    }
-
-    @GetMapping("/initiatives/{id}/statements")
-    String ofInitiative(@PathVariable String id, @RequestParam(required = false) @Nullable String after, Model model) {
-        Initiative initiative = access.requireWorkAccess(Ids.ofInitiative(id));
-        model.addAttribute("shown", frames.of(initiative));
-        model.addAttribute("page", funders.page(initiative.id(), after));
-        return "statement/funders";
     }
 
     @GetMapping("/actors/{id}/statement")

@@ -93,6 +93,7 @@ class StatementLedgerTest {
     private static Pledge pledge(int number, LocalDate withdrawn) {
         return new Pledge(
                 new UUID(0, number),
+                new UUID(3, 0),
                 new UUID(2, 0),
                 PROJECTS.get(number % 2),
                 "Aporte",
