@@ -163,6 +163,10 @@ logging:
     org.apache.pdfbox.cos.COSObject: "OFF"
     org.apache.pdfbox.filter: "OFF"
     org.apache.pdfbox.pdmodel.PDPageTree: "OFF"
+    # the same when the search reads a file; the file's page gives the verdict
+    org.apache.pdfbox.pdmodel.font: "OFF"
+    org.apache.pdfbox.contentstream: "OFF"
+    org.apache.pdfbox.text: "OFF"
     org.springdoc: ERROR
     # warns on every start that migrations may run out of order
     org.flywaydb.core.internal.command.DbMigrate: ERROR

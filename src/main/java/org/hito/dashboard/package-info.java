@@ -1,5 +1,5 @@
 /**
- * Pages that combine several modules: the start page, overviews, search, calendar and reports. It owns no tables.
+ * Pages that combine several modules: the start page, overviews, search, calendar and reports. It owns only the index of the search.
  */
 @ApplicationModule(
         allowedDependencies = {
@@ -31,6 +31,7 @@
             "history :: web",
             "identity",
             "identity :: community",
+            "identity :: erasure",
             "identity :: password",
             "identity :: token",
             "initiative",
@@ -65,10 +66,12 @@
             "workflow :: tasklist",
             "workflow :: teamwork"
         })
+@Tables(owned = "search_*")
 @ApiTag(ApiSubject.PORTFOLIO)
 @NullMarked
 package org.hito.dashboard;
 
+import org.hito.platform.Tables;
 import org.hito.platform.openapi.ApiSubject;
 import org.hito.platform.openapi.ApiTag;
 import org.jspecify.annotations.NullMarked;

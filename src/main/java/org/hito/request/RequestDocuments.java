@@ -80,6 +80,15 @@ class RequestDocuments implements FrozenDocuments, FrozenDocumentRenderer, Froze
     /** A vote on a request that the council has decided. */
     record DecidedVote(UUID request, UUID item, UUID round) {}
 
+    List<UUID> initiativesOf(List<UUID> requests) {
+        return requests.isEmpty()
+                ? List.of()
+                : jdbc.sql("SELECT DISTINCT initiative FROM request WHERE id = ANY (?)")
+                        .param(requests.toArray(UUID[]::new))
+                        .query(UUID.class)
+                        .list();
+    }
+
     /** Oldest first. */
     List<DecidedVote> decided(Collection<UUID> requests) {
         return jdbc.sql("""

@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.hito.council.round.DecidedCondition;
 import org.hito.council.round.DecidedConditions;
 import org.hito.council.round.Round;
@@ -101,6 +102,11 @@ class RequestVotes implements ReadGrant {
     @Override
     public boolean mayRead(DocumentView document) {
         return documents.with(document).stream().map(this::vote).anyMatch(this::isReadable);
+    }
+
+    @Override
+    public Stream<UUID> otherInitiatives() {
+        return documents.initiativesOf(readableOutside(List.of())).stream();
     }
 
     boolean hasDecided(Request request) {

@@ -225,6 +225,7 @@ public class ComparedColumnsTest {
             demo_part idempotency_key inbox_completion | queues, caches and counters
             contribution_due council_vote_asked results_next_measurement service_charge_due | queues, caches and counters
             keeping_gone portfolio_clue* program_version upgrade_step | queues, caches and counters
+            document_text search_* | queues, caches and counters
             engine_external_attempt engine_incident modelling_bulk_* | incidents, attempts of workers and bulk migration runs
             organisation_alike organisation_uncompared | suggested duplicates of organisations
             upkeep_alarms_put_away | notifications and personal preferences

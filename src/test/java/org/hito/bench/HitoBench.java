@@ -142,6 +142,20 @@ class HitoBench {
         }
     }
 
+    @Test
+    @Timeout(value = 1, unit = TimeUnit.HOURS)
+    void passages() throws Exception {
+        assumeTrue(selected("passages"));
+        Path data = FOLDER.resolve("passages");
+        try (Server server = Server.hito(data)) {
+            PassageSearches.addFiles(server, data);
+        }
+        EnlargeFolder.enlarge(data, TIMES);
+        try (Server server = Server.hito(data)) {
+            PassageSearches.measure(RESULTS, server, data);
+        }
+    }
+
     /** On today's demonstration, whose texts and map have a real size. */
     @Test
     @Timeout(value = 20, unit = TimeUnit.MINUTES)

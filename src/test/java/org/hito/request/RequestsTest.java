@@ -166,8 +166,16 @@ class RequestsTest extends ReleaseTestBase {
         assertThat(read(chair, "/api/initiatives/" + stage.initiative() + "/history?limit=200")
                         .toString())
                 .doesNotContain("Misión");
+        assertThat(read(professional, "/api/search?type=answer&q=mision").findValuesAsString("url"))
+                .containsExactly(path);
+        assertThat(read(chair, "/api/search?initiative=" + stage.initiative() + "&q=mision")
+                        .path("results"))
+                .isEmpty();
 
         review(stage.director(), "APPROVE");
+
+        assertThat(read(chair, "/api/search?type=answer&q=mision").findValuesAsString("url"))
+                .containsExactly(path + "/papers/1");
 
         Round round = creation.openRound(stage);
         assertThat(round.item().text()).contains("¿Se aprueba este viaje?", "Misión");

@@ -11,6 +11,10 @@ import java.util.List;
 import java.util.zip.DeflaterOutputStream;
 import org.apache.pdfbox.Loader;
 import org.apache.pdfbox.pdmodel.PDDocument;
+import org.apache.pdfbox.pdmodel.PDPage;
+import org.apache.pdfbox.pdmodel.PDPageContentStream;
+import org.apache.pdfbox.pdmodel.font.PDType1Font;
+import org.apache.pdfbox.pdmodel.font.Standard14Fonts;
 import org.springframework.core.io.ClassPathResource;
 
 /** Writes small PDFs from the text of their objects. */
@@ -21,6 +25,32 @@ public final class Pdfs {
     /** A valid file, which pages accept. */
     public static byte[] blank() {
         return page("", "");
+    }
+
+    /** A file with these pages of text. */
+    public static byte[] withText(List<String> pages) throws IOException {
+        try (PDDocument pdf = new PDDocument()) {
+            PDType1Font font = new PDType1Font(Standard14Fonts.FontName.HELVETICA);
+            for (String text : pages) {
+                PDPage page = new PDPage();
+                pdf.addPage(page);
+                try (PDPageContentStream content = new PDPageContentStream(pdf, page)) {
+                    content.beginText();
+                    content.setFont(font, 9);
+                    content.setLeading(11);
+                    content.newLineAtOffset(40, 750);
+                    for (String line :
+                            text.replaceAll("(.{90,}?) ", "$1\n").lines().toList()) {
+                        content.showText(line);
+                        content.newLine();
+                    }
+                    content.endText();
+                }
+            }
+            ByteArrayOutputStream out = new ByteArrayOutputStream();
+            pdf.save(out);
+            return out.toByteArray();
+        }
     }
 
     /** A file of the folder {@code evidence}. */

@@ -15,6 +15,10 @@ import org.springframework.stereotype.Component;
 @Component
 public class ConditionEvidence implements FrozenFileReferences {
 
+    /** Selects the evidence of the initiative {@code :owner}. */
+    public static final String TEXTS =
+            "SELECT c.evidence FROM council_condition c JOIN council_item i ON i.id = c.item WHERE i.initiative = :owner";
+
     private final JdbcClient jdbc;
 
     ConditionEvidence(JdbcClient jdbc) {

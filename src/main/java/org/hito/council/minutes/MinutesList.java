@@ -120,7 +120,7 @@ public class MinutesList implements MinutesOfSession {
     }
 
     /** The SQL condition that the user sees the minutes {@code it}. */
-    String searchCondition(SearchScope scope) {
+    public String searchCondition(SearchScope scope) {
         UUID[] bodies = minutesAccess.bodies(people.current()).toArray(UUID[]::new);
         UUID[] withheld = minutesAccess.withheld(people.current().id());
         scope.bind(it -> it.param("minutesBodies", bodies).param("withheld", withheld));

@@ -79,7 +79,7 @@ public class ReadableSteps {
         return last.values().stream().flatMap(this::steps);
     }
 
-    private Stream<Step> steps(FrozenDossier dossier) {
+    Stream<Step> steps(FrozenDossier dossier) {
         JsonNode content = json.readTree(dossier.content());
         return Stream.concat(
                         Stream.of(content.path("registration")),

@@ -2,11 +2,13 @@ package org.hito.creation.dossier;
 
 import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.hito.council.condition.ConditionEvidence;
 import org.hito.document.DocumentView;
 import org.hito.document.SubmittedFiles;
 import org.hito.initiative.InitiativeAccess.Sight;
 import org.hito.initiative.document.DocumentReadRule;
+import org.hito.initiative.document.FileNamingTexts;
 import org.hito.platform.problem.NotFound;
 import org.springframework.stereotype.Component;
 
@@ -15,7 +17,7 @@ import org.springframework.stereotype.Component;
  * dossier or as evidence for a condition of an approval. The team's drafts stay hidden.
  */
 @Component
-class SubmittedEvidence implements DocumentReadRule, SubmittedFiles {
+class SubmittedEvidence implements DocumentReadRule, SubmittedFiles, FileNamingTexts {
 
     private final FrozenDossiers dossiers;
     private final ConditionEvidence conditions;
@@ -23,6 +25,11 @@ class SubmittedEvidence implements DocumentReadRule, SubmittedFiles {
     SubmittedEvidence(FrozenDossiers dossiers, ConditionEvidence conditions) {
         this.dossiers = dossiers;
         this.conditions = conditions;
+    }
+
+    @Override
+    public Stream<String> namingTexts() {
+        return Stream.of("SELECT content FROM creation_dossier WHERE initiative = :owner", ConditionEvidence.TEXTS);
     }
 
     @Override

@@ -86,10 +86,14 @@ public class VisibleDossiers {
     public FrozenDossier frozen(Initiative initiative, @Nullable Phase phase, @Nullable Integer round) {
         FrozenDossier dossier = newest(submitted(initiative), phase, round)
                 .orElseThrow(() -> new NotFound("problem.dossier-not-found"));
+        requireReadable(initiative, dossier);
+        return dossier;
+    }
+
+    void requireReadable(Initiative initiative, FrozenDossier dossier) {
         if (access.sight(initiative) == Sight.BODY) {
             rounds.requireDocumentAccess(dossier.item());
         }
-        return dossier;
     }
 
     /** The steps that approved revisions have put in force, by form. A recused member keeps the earlier strategy. */

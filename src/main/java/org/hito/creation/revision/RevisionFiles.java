@@ -1,16 +1,18 @@
 package org.hito.creation.revision;
 
 import java.time.Instant;
+import java.util.stream.Stream;
 import org.hito.document.DocumentView;
 import org.hito.document.FrozenFileReferences;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.Initiatives;
+import org.hito.initiative.document.FileNamingTexts;
 import org.hito.initiative.document.ReadGrant;
 import org.springframework.stereotype.Component;
 
 /** Lets whoever may read a submitted revision read its files, also after they are withdrawn. */
 @Component
-class RevisionFiles implements ReadGrant, FrozenFileReferences {
+class RevisionFiles implements ReadGrant, FrozenFileReferences, FileNamingTexts {
 
     private final RevisionSubmissions submissions;
     private final VisibleRevisions revisions;
@@ -20,6 +22,14 @@ class RevisionFiles implements ReadGrant, FrozenFileReferences {
         this.submissions = submissions;
         this.revisions = revisions;
         this.initiatives = initiatives;
+    }
+
+    @Override
+    public Stream<String> namingTexts() {
+        return Stream.of("""
+                SELECT s.content FROM creation_revision_submission s JOIN creation_revision r ON r.id = s.revision
+                WHERE r.initiative = :owner
+                """);
     }
 
     @Override

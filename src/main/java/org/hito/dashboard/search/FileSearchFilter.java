@@ -1,54 +1,40 @@
 package org.hito.dashboard.search;
 
 import java.util.List;
-import java.util.Set;
-import java.util.UUID;
-import java.util.stream.Collectors;
-import org.hito.identity.People;
-import org.hito.identity.Role;
-import org.hito.initiative.Team;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.hito.audit.record.SearchScope;
 import org.hito.initiative.document.ReadDocument;
 import org.springframework.stereotype.Component;
 
-/**
- * Removes from search results the files that the current user may not open. For users outside the initiative's team, access
- * is decided file by file, which SQL cannot do.
- */
+/** Keeps those files among search results that the current user may open. SQL cannot decide that, so it returns all candidates. */
 @Component
 class FileSearchFilter {
 
-    private static final String TYPE = "file";
-
-    /** Each check takes several statements. */
-    private static final int CHECKED = 20;
+    static final String TYPE = "file";
 
     private final ReadDocument documents;
-    private final Team team;
-    private final People people;
 
-    FileSearchFilter(ReadDocument documents, Team team, People people) {
+    FileSearchFilter(ReadDocument documents) {
         this.documents = documents;
-        this.team = team;
-        this.people = people;
     }
 
-    /** Removes the files that the current user may not open, and those that are too many to check. */
-    List<SearchHit> filter(List<SearchHit> hits, SearchTerms terms) {
-        List<SearchHit> files =
-                hits.stream().filter(it -> it.type().equals(TYPE)).toList();
-        if (files.isEmpty() || people.current().has(Role.AUDITOR)) {
-            return hits;
-        }
-        Set<UUID> own = team.initiativesOf(
-                people.current().id(),
-                files.stream().map(SearchHit::initiative).distinct().toList());
-        Set<SearchHit> granted = files.stream()
-                .filter(it -> terms.isSpecific() && !own.contains(it.initiative()))
-                .limit(CHECKED)
-                .filter(it -> documents.find(it.id().toString()).isPresent())
-                .collect(Collectors.toSet());
-        return hits.stream()
-                .filter(it -> !it.type().equals(TYPE) || own.contains(it.initiative()) || granted.contains(it))
+    String candidates(SearchScope scope) {
+        return documents.searchCondition(
+                scope,
+                "it.initiative",
+                "NOT EXISTS (SELECT 1 FROM search_entry e WHERE e.source = 'file' AND e.record = it.id AND e.part = 0)");
+    }
+
+    /** Checks files in order until it has this many. */
+    List<SearchHit> filter(List<SearchHit> hits, int limit) {
+        Predicate<SearchHit> isFile = it -> it.type().equals(TYPE);
+        return Stream.concat(
+                        hits.stream().filter(isFile.negate()),
+                        hits.stream()
+                                .filter(isFile)
+                                .filter(it -> documents.isReadable(it.id(), it.initiative()))
+                                .limit(limit))
                 .toList();
     }
 }

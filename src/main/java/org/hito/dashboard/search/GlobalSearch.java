@@ -1,6 +1,8 @@
 package org.hito.dashboard.search;
 
+import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -44,6 +46,12 @@ public class GlobalSearch {
     /** How many texts of each field are examined to correct a typo. */
     private static final int SAMPLES = 20;
 
+    /** The same for passages, which take longer to read. */
+    private static final int SAMPLE_PASSAGES = 3;
+
+    /** {@link NameSearch} cannot be narrowed to an initiative, so its results are filtered afterwards. */
+    private static final int NAMES_TO_FILTER = 1_000;
+
     public record Group(String type, List<SearchHit> hits) {
 
         public boolean isPages() {
@@ -54,14 +62,17 @@ public class GlobalSearch {
     /**
      * @param found the initiatives, participants and decisions that match without a correction; they are in the groups too
      * @param corrected the search that produced the groups, if nothing matched the typed one
+     * @param indexed the percentage of stored texts that the search has read, or null if that is all of them
      */
     public record Results(
             NameSearch.Found found,
             List<Group> groups,
-            @Nullable String corrected) {}
+            @Nullable String corrected,
+            @Nullable Integer indexed) {}
 
     private final NameSearch nameSearch;
     private final RecordSearch records;
+    private final PassageSearch passages;
     private final TaskSearch tasks;
     private final PageSearch pages;
     private final ItemTitles titles;
@@ -70,12 +81,14 @@ public class GlobalSearch {
     GlobalSearch(
             NameSearch nameSearch,
             RecordSearch records,
+            PassageSearch passages,
             TaskSearch tasks,
             PageSearch pages,
             ItemTitles titles,
             CommunityCalendar calendar) {
         this.nameSearch = nameSearch;
         this.records = records;
+        this.passages = passages;
         this.tasks = tasks;
         this.pages = pages;
         this.titles = titles;
@@ -83,23 +96,35 @@ public class GlobalSearch {
     }
 
     /**
-     * @param only the type of the results, or empty for all types
+     * Names and titles come before passages.
+     *
      * @param limit the most results in a group
      */
-    public Results find(String text, String only, int limit) {
+    public Results find(String text, SearchFilter only, int limit) {
+        PassageSearch.IndexState index = passages.prepare();
         Results exact = inAnyLegalForm(text, only, limit);
-        if (!exact.groups().isEmpty()) {
-            return exact;
+        List<Group> groups = withPassages(exact, text, only, limit, index);
+        String corrected = groups.isEmpty()
+                ? correct(new SearchTypoCorrector(SearchTerms.of(text)), only, index)
+                        .orElse(null)
+                : null;
+        if (corrected != null) {
+            groups = withPassages(asTyped(corrected, only, limit), corrected, only, limit, index);
         }
-        return correct(new SearchTypoCorrector(SearchTerms.of(text)), only)
-                .map(corrected -> new Results(
-                        exact.found(), asTyped(corrected, only, limit).groups(), corrected))
-                .filter(it -> !it.groups().isEmpty())
-                .orElse(exact);
+        return new Results(exact.found(), groups, groups.isEmpty() ? null : corrected, index.percent());
+    }
+
+    private List<Group> withPassages(
+            Results names, String text, SearchFilter only, int limit, PassageSearch.IndexState index) {
+        List<Group> groups = new ArrayList<>(names.groups());
+        passages.find(SearchTerms.of(text), only, limit, index).stream()
+                .collect(Collectors.groupingBy(SearchHit::type, LinkedHashMap::new, Collectors.toList()))
+                .forEach((type, hits) -> groups.add(new Group(type, hits)));
+        return groups;
     }
 
     /** "Andina SAS" also finds "Andina S.A.S.", unless an organisation is written as it was typed. */
-    private Results inAnyLegalForm(String text, String only, int limit) {
+    private Results inAnyLegalForm(String text, SearchFilter only, int limit) {
         Results exact = asTyped(text, only, limit);
         String name = NameNormaliser.typedWithoutLegalForm(text);
         boolean found = exact.groups().stream().anyMatch(it -> it.type().equals("organisation"));
@@ -107,7 +132,8 @@ public class GlobalSearch {
     }
 
     /** The correction comes only from texts that the user may read, so it reveals nothing about other records. */
-    private Optional<String> correct(SearchTypoCorrector searchTypoCorrector, String only) {
+    private Optional<String> correct(
+            SearchTypoCorrector searchTypoCorrector, SearchFilter only, PassageSearch.IndexState index) {
         if (!searchTypoCorrector.isCorrectable()) {
             return Optional.empty();
         }
@@ -117,17 +143,20 @@ public class GlobalSearch {
                         .flatMap(Function.identity()))
                 .or(() -> searchTypoCorrector.correct(searchTypoCorrector.halves().stream()
                         .flatMap(half -> hits(nameSearch.find(half, SAMPLES)))
-                        .map(SearchHit::title)));
+                        .map(SearchHit::title)))
+                .or(() -> searchTypoCorrector.correct(
+                        passages.similarTexts(searchTypoCorrector, only, SAMPLE_PASSAGES, index)));
     }
 
-    private Results asTyped(String text, String only, int limit) {
+    private Results asTyped(String text, SearchFilter only, int limit) {
         SearchTerms terms = SearchTerms.of(text);
-        NameSearch.Found found =
-                only.isEmpty() || FINDER_TYPES.contains(only) ? nameSearch.find(text, limit) : NameSearch.Found.NOTHING;
+        NameSearch.Found found = FINDER_TYPES.stream().anyMatch(only::includes)
+                ? nameSearch.find(text, only.initiative() == null ? limit : NAMES_TO_FILTER)
+                : NameSearch.Found.NOTHING;
         Map<String, List<SearchHit>> byType = Stream.of(
                         hits(found), records.find(text, only, limit).stream(), tasks.find(terms), pages.find(terms))
                 .flatMap(Function.identity())
-                .filter(it -> only.isEmpty() || it.type().equals(only))
+                .filter(only::includes)
                 .collect(Collectors.groupingBy(SearchHit::type));
         return new Results(
                 found,
@@ -136,6 +165,7 @@ public class GlobalSearch {
                                 it.getKey(), it.getValue().stream().limit(limit).toList()))
                         .sorted(Comparator.comparingInt(GlobalSearch::position).thenComparing(Group::type))
                         .toList(),
+                null,
                 null);
     }
 
@@ -154,18 +184,18 @@ public class GlobalSearch {
     private static SearchHit initiative(InitiativeList.Row it) {
         String url = it.whole() ? "/initiatives/" + it.id() : null;
         String status = it.whole() ? String.valueOf(it.status()) : null;
-        return new SearchHit("initiative", it.id(), it.name(), url, it.id(), null, it.reference(), null, status);
+        return SearchHit.named("initiative", it.id(), it.name(), url, it.id(), null, it.reference(), null, status);
     }
 
     private static SearchHit actor(NameSearch.FoundParticipant it) {
         Initiative of = it.initiative();
         String url = "/initiatives/" + of.id() + "/actors";
-        return new SearchHit("actor", it.id(), it.name(), url, of.id(), of.name(), null, null, null);
+        return SearchHit.named("actor", it.id(), it.name(), url, of.id(), of.name(), null, null, null);
     }
 
     private SearchHit decision(Round it) {
         List<String> chosen = it.chosen();
-        return new SearchHit(
+        return SearchHit.named(
                 "decision",
                 it.id(),
                 titles.say(it.item().title()),

@@ -167,7 +167,7 @@ class PageSearch {
     private SearchHit hit(String label, String url, @Nullable UUID initiative, String place) {
         UUID id = UUID.nameUUIDFromBytes(url.getBytes(StandardCharsets.UTF_8));
         String title = text(label);
-        return new SearchHit(TYPE, id, title, url, initiative, null, place.equals(title) ? null : place, null, null);
+        return SearchHit.named(TYPE, id, title, url, initiative, null, place.equals(title) ? null : place, null, null);
     }
 
     private String text(String key) {

@@ -62,10 +62,9 @@ class RecordSearch {
     /**
      * Titles that equal the text come first, then those that begin with it, then the latest.
      *
-     * @param only the type of the results, or empty for all types
-     * @param limit for each declared text, so a type may have more results
+     *  @param limit for each declared text, so a type may have more results
      */
-    List<SearchHit> find(String typed, String only, int limit) {
+    List<SearchHit> find(String typed, SearchFilter only, int limit) {
         SearchTerms terms = SearchTerms.of(typed);
         if (terms.words().isEmpty()) {
             return List.of();
@@ -81,8 +80,8 @@ class RecordSearch {
                 chosen,
                 terms,
                 limit,
-                (field, scope) ->
-                        select(field, field.search().title(), matches(field, termsOf.apply(field), scope), scope));
+                (field, scope) -> select(
+                        field, only, field.search().title(), matches(field, termsOf.apply(field), scope), scope));
     }
 
     /** Tax ids and phone numbers are compared by their digits. */
@@ -94,7 +93,7 @@ class RecordSearch {
     }
 
     /** The texts of readable records that match except for a typo. */
-    Stream<String> similarTexts(SearchTypoCorrector searchTypoCorrector, String only, int limit) {
+    Stream<String> similarTexts(SearchTypoCorrector searchTypoCorrector, SearchFilter only, int limit) {
         List<Field> chosen = ofType(only)
                 .filter(fields.containing(searchTypoCorrector.indexPatterns())::contains)
                 .toList();
@@ -103,14 +102,13 @@ class RecordSearch {
                         searchTypoCorrector.terms(),
                         limit,
                         (field, scope) ->
-                                select(field, field.text(), resembles(field, searchTypoCorrector, scope), scope))
+                                select(field, only, field.text(), resembles(field, searchTypoCorrector, scope), scope))
                 .stream()
                 .map(SearchHit::title);
     }
 
-    private Stream<Field> ofType(String only) {
-        return fields.all().stream()
-                .filter(it -> only.isEmpty() || only.equals(it.search().type()));
+    private Stream<Field> ofType(SearchFilter only) {
+        return fields.all().stream().filter(it -> only.includes(it.search().type()));
     }
 
     private String label(Field field) {
@@ -122,23 +120,27 @@ class RecordSearch {
         if (chosen.isEmpty()) {
             return List.of();
         }
-        boolean auditor = people.current().has(Role.AUDITOR);
-        UserAccessScope scope =
-                RequestCache.read(new ScopeOf(people.current().id()), () -> new UserAccessScope(jdbc, access, auditor));
+        UserAccessScope scope = scope();
         String union = chosen.stream().map(it -> select.apply(it, scope)).collect(Collectors.joining(" UNION ALL "));
         List<SearchHit> hits = scope.applyTo(jdbc.sql("""
-                        SELECT hit.*, NULL AS status, (SELECT name FROM initiative_view WHERE id = hit.initiative) AS initiative_name
+                        SELECT hit.*, NULL AS status, NULL AS snippet, (SELECT name FROM initiative_view WHERE id = hit.initiative) AS initiative_name
                         FROM (SELECT DISTINCT * FROM (%s) found (type, id, title, url, initiative, note, day)) hit
                         ORDER BY searchable_text(title) <> :key, NOT starts_with(searchable_text(title), :key), day DESC, title, id, url
                         """.formatted(union)))
                 .param("key", " " + terms.text())
                 .param("zone", calendar.zone().getId())
                 .param("today", calendar.today())
-                .param("auditor", auditor)
+                .param("auditor", people.current().has(Role.AUDITOR))
                 .param("limit", limit)
                 .query(ROW)
                 .list();
-        return files.filter(hits, terms);
+        return files.filter(hits, limit);
+    }
+
+    UserAccessScope scope() {
+        return RequestCache.read(
+                new ScopeOf(people.current().id()),
+                () -> new UserAccessScope(jdbc, access, people.current().has(Role.AUDITOR)));
     }
 
     private record ScopeOf(UUID person) {}
@@ -173,18 +175,24 @@ class RecordSearch {
                 .formatted(field.text(), scope.parameter(regexes.toArray(String[]::new)));
     }
 
-    private static String select(Field field, String title, String matches, UserAccessScope scope) {
+    private String select(Field field, SearchFilter only, String title, String matches, UserAccessScope scope) {
         Searchable search = field.search();
-        String visible = "(%s) AND (%s) AND %s"
+        boolean file = search.type().equals(FileSearchFilter.TYPE);
+        String visible = "(%s) AND (%s) AND %s AND %s"
                 .formatted(
-                        scope.condition(search.visibility(), field.rule(), search.initiative()),
+                        scope.condition(
+                                file ? files::candidates : search.visibility(), field.rule(), search.initiative()),
                         search.filter(),
+                        only.initiative() == null
+                                ? "true"
+                                : "CAST(%s AS uuid) = %s"
+                                        .formatted(search.initiative(), scope.parameter(only.initiative())),
                         search.hasInitiative()
                                 ? Exclusion.listed("CAST(" + search.initiative() + " AS uuid)")
                                 : "true");
         return """
                 (SELECT '%s', it.id, %s, %s, CAST(%s AS uuid), CAST(%s AS text), CAST(%s AS date)
-                 FROM %s WHERE %s AND (%s) %s LIMIT :limit)
+                 FROM %s WHERE %s AND (%s) %s LIMIT %s)
                 """.formatted(
                         search.type(),
                         title,
@@ -195,6 +203,7 @@ class RecordSearch {
                         search.from(),
                         matches,
                         visible,
-                        search.newest() == null ? "" : "ORDER BY " + search.newest() + " DESC");
+                        search.newest() == null ? "" : "ORDER BY " + search.newest() + " DESC",
+                        file ? "ALL" : ":limit");
     }
 }

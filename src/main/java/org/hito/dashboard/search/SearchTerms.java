@@ -72,6 +72,15 @@ record SearchTerms(List<SearchWord> words) {
         return words.stream().anyMatch(it -> SearchPatterns.isIndexed(it.text()) && it.isIn(plain));
     }
 
+    /** How well a sentence matches: by the number of specific words that it has, and then by those that it has as whole words. */
+    long score(String text) {
+        String plain = SearchPatterns.plainFullText(text);
+        return words.stream()
+                .filter(it -> SearchPatterns.isIndexed(it.text()) && it.isIn(plain))
+                .mapToLong(it -> plain.contains(" " + it.stem()) || plain.startsWith(it.stem()) ? 3 : 2)
+                .sum();
+    }
+
     List<SearchWord> missingIn(String text) {
         String plain = SearchPatterns.plainFullText(text);
         return words.stream().filter(it -> !it.isIn(plain)).toList();

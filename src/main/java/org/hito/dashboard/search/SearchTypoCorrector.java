@@ -25,7 +25,7 @@ record SearchTypoCorrector(SearchTerms terms) {
         return terms.words().stream().anyMatch(this::isCorrectable);
     }
 
-    private boolean isCorrectable(SearchWord word) {
+    boolean isCorrectable(SearchWord word) {
         return word.isCorrectable()
                 && (word.text().length() > PREFIX
                         || !DIGIT.matcher(terms.text()).find());
@@ -38,9 +38,11 @@ record SearchTypoCorrector(SearchTerms terms) {
 
     /** A similar text matches all of these regular expressions. */
     List<String> regexes() {
-        return terms.words().stream()
-                .map(it -> isCorrectable(it) ? it.regex() + "|" + it.typoRegex() : it.regex())
-                .toList();
+        return terms.words().stream().map(this::regex).toList();
+    }
+
+    String regex(SearchWord word) {
+        return isCorrectable(word) ? word.regex() + "|" + word.typoRegex() : word.regex();
     }
 
     /** Two shorter searches, so that the typo is in only one of them. */

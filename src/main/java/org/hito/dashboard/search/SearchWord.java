@@ -2,7 +2,9 @@ package org.hito.dashboard.search;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hito.platform.text.SearchPatterns;
 
@@ -11,6 +13,8 @@ record SearchWord(String text) {
 
     /** Anything with a digit or a sign may be a tax id or a reference, and must match exactly. */
     private static final Pattern ORDINARY = Pattern.compile("[a-z]{3,24}");
+
+    private static final Pattern RUN = Pattern.compile("[\\p{L}\\p{N}]{3,}");
 
     private static final int TRIGRAM = 3;
     private static final int PARTS = 3;
@@ -58,6 +62,17 @@ record SearchWord(String text) {
         return hasOtherForms()
                 ? text + "|" + wholeWord(String.join("|", otherForms()))
                 : text.replaceAll("\\p{Punct}", "\\\\$0");
+    }
+
+    /** Matches only the word itself, its singular and its plural. */
+    String wholeRegex() {
+        return wholeWord(
+                Stream.concat(Stream.of(text + "(e?s)?"), otherForms().stream()).collect(Collectors.joining("|")));
+    }
+
+    /** The runs of three or more letters or digits, which the index of passages holds. */
+    static Stream<String> runs(String plainText) {
+        return RUN.matcher(plainText).results().map(MatchResult::group);
     }
 
     boolean isIn(String plainText) {

@@ -38,7 +38,7 @@ class TaskSearch {
     }
 
     private SearchHit hit(MyTasks.TaskView task) {
-        return new SearchHit(
+        return SearchHit.named(
                 TYPE,
                 UUID.fromString(task.id()),
                 task.name(),

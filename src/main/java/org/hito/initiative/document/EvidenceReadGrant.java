@@ -1,6 +1,7 @@
 package org.hito.initiative.document;
 
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.hito.audit.record.Aspect.Evidence;
 import org.hito.audit.record.RecordTypes;
 import org.hito.document.DocumentView;
@@ -13,7 +14,7 @@ import org.springframework.stereotype.Component;
 
 /** Lets users who may read a record download the files attached to it as evidence. */
 @Component
-class EvidenceReadGrant implements ReadGrant {
+class EvidenceReadGrant implements ReadGrant, FileNamingTexts {
 
     private final RecordTypes types;
     private final Initiatives initiatives;
@@ -28,13 +29,23 @@ class EvidenceReadGrant implements ReadGrant {
     }
 
     @Override
-    public boolean mayRead(DocumentView document) {
-        Sight sight = access.sight(initiatives.get(document.initiative()));
-        String anyEvidence = types.all().stream()
+    public Stream<String> namingTexts() {
+        return evidence(Sight.BODY).map("SELECT files::text FROM (%s) it WHERE it.initiative = :owner"::formatted);
+    }
+
+    private Stream<String> evidence(Sight sight) {
+        return types.all().stream()
                 .filter(it -> RecordAccess.allows(it, sight))
                 .flatMap(it -> it.all(Evidence.class).stream())
+                .map(Evidence::query);
+    }
+
+    @Override
+    public boolean mayRead(DocumentView document) {
+        Sight sight = access.sight(initiatives.get(document.initiative()));
+        String anyEvidence = evidence(sight)
                 .map(it -> "EXISTS (SELECT 1 FROM (%s) it WHERE it.initiative = :id AND strpos(files::text, :file) > 0)"
-                        .formatted(it.query()))
+                        .formatted(it))
                 .collect(Collectors.joining(" OR "));
         return !anyEvidence.isEmpty()
                 && jdbc.sql("SELECT " + anyEvidence)

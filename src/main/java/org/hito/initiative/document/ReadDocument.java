@@ -7,6 +7,7 @@ import java.time.Instant;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
+import org.hito.audit.record.SearchScope;
 import org.hito.document.DocumentView;
 import org.hito.document.Documents;
 import org.hito.document.FileChangedException;
@@ -18,9 +19,11 @@ import org.hito.identity.Role;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.TeamAccess;
+import org.hito.platform.RequestCache;
 import org.hito.platform.database.StoredBytes;
 import org.hito.platform.problem.NotAllowed;
 import org.hito.platform.problem.NotFound;
+import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
@@ -80,6 +83,12 @@ public class ReadDocument {
         return documents.find(id).filter(it -> team.readsConfidential(it.initiative()) || mayRead(it));
     }
 
+    /** Like {@link #find}, without loading a file of the user's own initiative. */
+    public boolean isReadable(UUID id, @Nullable UUID initiative) {
+        return initiative != null && team.readsConfidential(initiative)
+                || find(id.toString()).isPresent();
+    }
+
     public boolean mayRead(DocumentView document) {
         try {
             requireRead(document);
@@ -88,6 +97,30 @@ public class ReadDocument {
             return false;
         }
     }
+
+    /**
+     * An SQL condition that holds for every file that the current user may read.
+     *
+     * @param named the condition that one of the {@link FileNamingTexts} names the file
+     */
+    public String searchCondition(SearchScope scope, String initiative, String named) {
+        return "%s OR %s OR %s AND %s"
+                .formatted(scope.worksIn(initiative), grantedIn(scope, initiative), scope.sees(initiative), named);
+    }
+
+    /** The SQL condition that the initiative is among the {@link ReadGrant#otherInitiatives}. */
+    public String grantedIn(SearchScope scope, String initiative) {
+        UUID[] granted = RequestCache.read(
+                new GrantedTo(people.current().id()),
+                () -> grants.stream()
+                        .flatMap(ReadGrant::otherInitiatives)
+                        .distinct()
+                        .toArray(UUID[]::new));
+        scope.bind(it -> it.param("granted", granted));
+        return initiative + " = ANY (:granted)";
+    }
+
+    private record GrantedTo(UUID person) {}
 
     /** The document, if the current user may see it in a list. That includes a withdrawn file, without its name. */
     public DocumentView listed(String id) {

@@ -5,6 +5,7 @@ import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -283,6 +284,20 @@ public class InitiativeList {
         return access.bind(jdbc.sql(InitiativeAccess.ALL_SEEN + Selection.REPORTED.condition))
                 .query(UUID.class)
                 .list();
+    }
+
+    /** For a filter: the names of the first hundred initiatives that the current user may read, and of these. */
+    public Map<UUID, String> names(Collection<UUID> also) {
+        Map<UUID, String> names = new LinkedHashMap<>();
+        access.bind(jdbc.sql("""
+                (SELECT i.id, i.name FROM initiative i WHERE %1$s ORDER BY i.name LIMIT 100)
+                UNION SELECT i.id, i.name FROM initiative i WHERE i.id = ANY (:also) AND %1$s ORDER BY name
+                """.formatted(InitiativeAccess.SEEN)))
+                .param("also", also.toArray(UUID[]::new))
+                .query(row -> {
+                    names.put(row.getObject(1, UUID.class), row.getString(2));
+                });
+        return names;
     }
 
     /** Whether the current user is an administrator who may read no initiative. */

@@ -3,15 +3,21 @@ package org.hito.project.document;
 import java.util.Collection;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Function;
+import java.util.stream.Stream;
 import org.hito.council.item.MatterType;
 import org.hito.council.round.RoundAccess;
 import org.hito.document.DocumentView;
 import org.hito.initiative.InitiativeAccess;
+import org.hito.initiative.document.FileNamingTexts;
 import org.hito.initiative.document.ReadGrant;
 import org.hito.platform.CurrentUser;
 import org.hito.platform.RequestCache;
+import org.hito.project.register.DecidedProjects;
+import org.hito.project.register.Project;
 import org.hito.project.register.ProjectSheets;
 import org.hito.project.register.Projects;
+import org.hito.project.register.WorkingGroup;
 import org.hito.project.register.WorkingGroups;
 import org.springframework.stereotype.Component;
 
@@ -20,7 +26,7 @@ import org.springframework.stereotype.Component;
  * to it with a project.
  */
 @Component
-class ProjectFileReadGrant implements ReadGrant {
+class ProjectFileReadGrant implements ReadGrant, FileNamingTexts {
 
     private final Projects projects;
     private final ProjectFiles files;
@@ -30,6 +36,7 @@ class ProjectFileReadGrant implements ReadGrant {
     private final InitiativeAccess access;
     private final RoundAccess rounds;
     private final CurrentUser currentUser;
+    private final DecidedProjects decided;
 
     ProjectFileReadGrant(
             Projects projects,
@@ -39,7 +46,8 @@ class ProjectFileReadGrant implements ReadGrant {
             WorkingGroups groups,
             InitiativeAccess access,
             RoundAccess rounds,
-            CurrentUser currentUser) {
+            CurrentUser currentUser,
+            DecidedProjects decided) {
         this.projects = projects;
         this.files = files;
         this.sheets = sheets;
@@ -48,12 +56,29 @@ class ProjectFileReadGrant implements ReadGrant {
         this.access = access;
         this.rounds = rounds;
         this.currentUser = currentUser;
+        this.decided = decided;
+    }
+
+    @Override
+    public Stream<String> namingTexts() {
+        return Stream.of(
+                "SELECT b.content FROM project_sheet b JOIN project p ON p.id = b.project WHERE p.initiative = :owner");
     }
 
     @Override
     public boolean mayRead(DocumentView document) {
         UUID person = currentUser.person();
         return ofGroup(document, groups.groupsOf(person), person) || submittedTo(access.bodiesOf(person), document);
+    }
+
+    @Override
+    public Stream<UUID> otherInitiatives() {
+        UUID person = currentUser.person();
+        return Stream.of(
+                        groups.ofPerson(person).stream().map(WorkingGroup::initiative),
+                        projects.all(decided.by(person)).stream().map(Project::initiative),
+                        sheets.initiativesBefore(access.bodiesOf(person)).stream())
+                .flatMap(Function.identity());
     }
 
     private boolean ofGroup(DocumentView document, Collection<UUID> mine, UUID person) {

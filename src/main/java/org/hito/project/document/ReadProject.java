@@ -123,6 +123,11 @@ public class ReadProject {
         return view(project, null, null, true);
     }
 
+    /** The project as those who see its work read it, without contributions. It needs no current user. */
+    ProjectView withoutMoney(Project project) {
+        return view(project, null, List.of(), false);
+    }
+
     /** @param may null for a sheet, which also lists the waived steps */
     private ProjectView view(
             Project project, ProjectView.@Nullable Decider decider, @Nullable List<String> may, boolean contributors) {

@@ -134,6 +134,19 @@ public class ProjectSheets implements FrozenDocuments, FrozenFileReferences {
                         .list();
     }
 
+    /** The initiatives that have submitted a sheet to one of these bodies, but now belong to others. */
+    public List<UUID> initiativesBefore(Collection<UUID> bodies) {
+        return bodies.isEmpty()
+                ? List.of()
+                : jdbc.sql("""
+                SELECT DISTINCT i.id FROM initiative_view i JOIN project p ON p.initiative = i.id JOIN project_sheet b ON b.project = p.id
+                WHERE b.body = ANY (:bodies) AND (i.body = ANY (:bodies) OR i.advisory_body = ANY (:bodies)) IS NOT TRUE
+                """)
+                        .param("bodies", bodies.toArray(UUID[]::new))
+                        .query(UUID.class)
+                        .list();
+    }
+
     public void freeze(ProjectSheet sheet) {
         jdbc.sql("""
                         INSERT INTO project_sheet (id, project, gate, number, body, item, request, content, sha256, at)

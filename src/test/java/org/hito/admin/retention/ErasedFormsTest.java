@@ -6,8 +6,10 @@ import static org.springframework.test.web.servlet.request.MockMvcRequestBuilder
 
 import com.jayway.jsonpath.JsonPath;
 import java.util.List;
+import java.util.Locale;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.hito.creation.phase.CreationFixture;
 import org.hito.identity.account.PeopleRegister;
@@ -79,6 +81,26 @@ class ErasedFormsTest {
         }
         assertThat(jdbc.queryForList("SELECT id FROM inbox_saved_filter WHERE person = ?", person))
                 .isEmpty();
+    }
+
+    @Test
+    void theSearchAndItsIndexLoseTheName(@Autowired JdbcTemplate jdbc) {
+        String name = "Yolima " + barrientos;
+        UUID person = person(name);
+        CreationFixture.Stage stage = fixture.registered();
+        fixture.workOn(
+                stage, "formulate-hypothesis", it -> it.put("hypothesis", "Lo propuso " + name + " en Guatapurí"));
+        UnaryOperator<String> search =
+                it -> Answer.of(mvc, 200, get("/api/search").param("q", it).with(as.person(stage.director())));
+        assertThat(search.apply(barrientos)).contains("Lo propuso " + name);
+
+        erase(person);
+
+        assertThat(search.apply(barrientos)).doesNotContain(barrientos);
+        assertThat(search.apply("guatapuri")).contains(MARK).doesNotContain(barrientos);
+        assertThat(jdbc.queryForList("SELECT word FROM search_word", String.class))
+                .contains("guatapuri")
+                .doesNotContain(barrientos.toLowerCase(Locale.ROOT));
     }
 
     @Test

@@ -392,7 +392,8 @@ class GlobalSearchIT {
     /** The name of a type finds all its records. */
     private List<SearchHit> all(String user, String type) {
         String label = texts.getMessage("search.type." + type, null, LocaleContextHolder.getLocale());
-        return community.as(as.view(user).id(), () -> search.find(label.split(" ", 2)[0], type, ALL));
+        return community.as(
+                as.view(user).id(), () -> search.find(label.split(" ", 2)[0], new SearchFilter(type, null), ALL));
     }
 
     private JsonNode find(String user, String typed) throws Exception {

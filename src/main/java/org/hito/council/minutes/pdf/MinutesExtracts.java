@@ -82,6 +82,12 @@ public class MinutesExtracts {
                 .collect(Collectors.toSet());
     }
 
+    /** Whether the current user reads the extract as a member of the initiative's team. */
+    boolean mayRead(Minutes minutes, UUID initiative) {
+        return minutes.status() == MinutesStatus.SIGNED
+                && recipients(minutes, initiative).contains(currentUser.person());
+    }
+
     /** The extract, if the current user may read it. */
     public MinutesFile read(UUID id, UUID initiative, String language) {
         Minutes minutes = table.find(id)

@@ -1,8 +1,10 @@
 package org.hito.dashboard.search.web;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.media.Schema;
 import java.util.List;
+import java.util.Objects;
 import java.util.UUID;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -10,6 +12,9 @@ import org.hito.council.round.RoundStatus;
 import org.hito.council.rule.Outcome;
 import org.hito.dashboard.search.GlobalSearch;
 import org.hito.dashboard.search.NameSearch;
+import org.hito.dashboard.search.SearchFilter;
+import org.hito.dashboard.search.Snippets;
+import org.hito.initiative.list.InitiativeList;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
@@ -35,21 +40,35 @@ class SearchPage {
             @Nullable Outcome outcome,
             @Nullable List<String> chosen) {}
 
+    /** @param snippet only for a passage: its sentence with the search words, as plain text */
     @Schema(name = "SearchResult")
     record ResultJson(
-            String type, UUID id, String title, @Nullable UUID initiative, String url) {}
+            String type,
+            UUID id,
+            String title,
+            @Nullable UUID initiative,
+            String url,
+
+            @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable
+            String snippet) {}
 
     @Schema(name = "FoundPage")
     record PageJson(String title, @Nullable UUID initiative, String url) {}
 
-    /** @param corrected the search that produced the results and pages, if nothing matched the typed one */
+    /**
+     * @param corrected the search that produced the results and pages, if nothing matched the typed one
+     * @param indexed present only while stored texts are being indexed: the percentage that is done
+     */
     record FoundJson(
             List<InitiativeJson> initiatives,
             List<ParticipantJson> actors,
             List<DecisionJson> decisions,
             List<ResultJson> results,
             List<PageJson> pages,
-            @Nullable String corrected) {}
+            @Nullable String corrected,
+
+            @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable
+            Integer indexed) {}
 
     private static final int PER_TYPE = 20;
     private static final int SHOWN_PER_TYPE = 5;
@@ -57,19 +76,42 @@ class SearchPage {
 
     private final GlobalSearch search;
 
-    SearchPage(GlobalSearch search) {
+    private final InitiativeList initiatives;
+
+    SearchPage(GlobalSearch search, InitiativeList initiatives) {
+        this.initiatives = initiatives;
         this.search = search;
     }
 
     @GetMapping("/search")
     String search(
-            @RequestParam(defaultValue = "") String q, @RequestParam(defaultValue = "") String type, Model model) {
-        int limit = type.isEmpty() ? PER_TYPE : SHOWN_OF_ONE_TYPE + 1;
+            @RequestParam(defaultValue = "") String q,
+            @RequestParam(defaultValue = "") String type,
+            @RequestParam(required = false) @Nullable UUID initiative,
+            Model model) {
+        int limit = (type.isEmpty() ? SHOWN_PER_TYPE : SHOWN_OF_ONE_TYPE) + 1;
         model.addAttribute("q", q.strip());
         model.addAttribute("type", type);
         model.addAttribute("most", type.isEmpty() ? SHOWN_PER_TYPE : SHOWN_OF_ONE_TYPE);
-        GlobalSearch.Results results = search.find(q, type, limit);
+        GlobalSearch.Results results = search.find(q, new SearchFilter(type, initiative), limit);
         model.addAttribute("groups", results.groups());
+        model.addAttribute("initiative", initiative);
+        model.addAttribute(
+                "initiatives",
+                initiatives.names(Stream.concat(
+                                Stream.ofNullable(initiative),
+                                results.groups().stream()
+                                        .flatMap(it -> it.hits().stream())
+                                        .flatMap(it -> Stream.ofNullable(it.initiative())))
+                        .toList()));
+        model.addAttribute(
+                "types",
+                Stream.concat(Stream.of(type), results.groups().stream().map(GlobalSearch.Group::type))
+                        .filter(it -> it.matches("[a-z-]+") && !results.groups().isEmpty())
+                        .distinct()
+                        .toList());
+        model.addAttribute("snippets", new Snippets(Objects.requireNonNullElse(results.corrected(), q)));
+        model.addAttribute("indexed", results.indexed());
         model.addAttribute("corrected", results.corrected());
         return "dashboard/search";
     }
@@ -77,8 +119,11 @@ class SearchPage {
     @GetMapping("/api/search")
     @ResponseBody
     @Operation(summary = "Search all records that you may read")
-    FoundJson find(@RequestParam(defaultValue = "") String q) {
-        GlobalSearch.Results results = search.find(q, "", PER_TYPE);
+    FoundJson find(
+            @RequestParam(defaultValue = "") String q,
+            @RequestParam(defaultValue = "") String type,
+            @RequestParam(required = false) @Nullable UUID initiative) {
+        GlobalSearch.Results results = search.find(q, new SearchFilter(type, initiative), PER_TYPE);
         NameSearch.Found found = results.found();
         return new FoundJson(
                 found.initiatives().stream()
@@ -104,7 +149,8 @@ class SearchPage {
                 links(results, GlobalSearch.Group::isPages)
                         .map(it -> new PageJson(it.title(), it.initiative(), it.url()))
                         .toList(),
-                results.corrected());
+                results.corrected(),
+                results.indexed());
     }
 
     private static Stream<ResultJson> links(GlobalSearch.Results results, Predicate<GlobalSearch.Group> wanted) {
@@ -112,6 +158,7 @@ class SearchPage {
                 .filter(wanted)
                 .flatMap(group -> group.hits().stream())
                 .flatMap(it -> Stream.ofNullable(it.url())
-                        .map(url -> new ResultJson(it.type(), it.id(), it.title(), it.initiative(), url)));
+                        .map(url ->
+                                new ResultJson(it.type(), it.id(), it.title(), it.initiative(), url, it.snippet())));
     }
 }

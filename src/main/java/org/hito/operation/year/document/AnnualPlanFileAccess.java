@@ -1,11 +1,13 @@
 package org.hito.operation.year.document;
 
 import java.util.List;
+import java.util.stream.Stream;
 import org.hito.council.item.MatterType;
 import org.hito.council.round.RoundAccess;
 import org.hito.document.DocumentView;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.Initiatives;
+import org.hito.initiative.document.FileNamingTexts;
 import org.hito.initiative.document.ReadGrant;
 import org.springframework.stereotype.Component;
 
@@ -14,7 +16,7 @@ import org.springframework.stereotype.Component;
  * recused for a conflict of interest.
  */
 @Component
-class AnnualPlanFileAccess implements ReadGrant {
+class AnnualPlanFileAccess implements ReadGrant, FileNamingTexts {
 
     private final YearDocuments documents;
     private final Initiatives initiatives;
@@ -27,6 +29,12 @@ class AnnualPlanFileAccess implements ReadGrant {
         this.initiatives = initiatives;
         this.access = access;
         this.rounds = rounds;
+    }
+
+    @Override
+    public Stream<String> namingTexts() {
+        return Stream.of(
+                "SELECT p.content FROM operation_paper p JOIN operation_year y ON y.id = p.year WHERE y.initiative = :owner");
     }
 
     @Override

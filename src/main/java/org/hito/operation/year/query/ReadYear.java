@@ -7,6 +7,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.hito.finance.totals.FundingPeriod;
 import org.hito.finance.totals.FundingPeriods;
@@ -90,8 +91,7 @@ public class ReadYear {
     private YearView of(OperatingYear operatingYear, boolean readsExpenses) {
         LocalDate until = calendar.today();
         List<FormEntry> formEntries = entries.about(operatingYear.id().toString());
-        // A year that is still under way has a report only if it was recalled.
-        JsonNode report = operatingYear.status() == YearStatus.APPROVED ? null : newest(formEntries, "report-year");
+
         YearView.Evaluation evaluation = evaluation(newest(formEntries, "evaluate-year"));
         ApprovedPlans.PlanState plan = plans.of(operatingYear);
         List<YearAction> planned = spending.of(operatingYear, actions.of(operatingYear.id()), until, readsExpenses);
@@ -106,10 +106,10 @@ public class ReadYear {
                 quarters(operatingYear, formEntries),
                 factors(newest(formEntries, "review-factors")),
                 evaluation,
-                report == null ? null : report.path("summary").asString(),
+                report(operatingYear, formEntries),
                 designed(operatingYear),
                 evaluation == null ? null : compared(operatingYear),
-                end(operatingYear, formEntries),
+                end(formEntries, () -> team.readsConfidential(operatingYear.initiative())),
                 operatingYear.approvedAt() == null ? null : plan.comparison().approvedBudget(),
                 plan.comparison().currentBudget(),
                 plan.amendment(),
@@ -119,6 +119,41 @@ public class ReadYear {
                 other,
                 null,
                 ownSteps(operatingYear, formEntries));
+    }
+
+    /**
+     * Only what people wrote, without money and indicators. It needs no current user.
+     *
+     * @param confidential whether to include what only the team and auditors read
+     */
+    YearView written(OperatingYear year, boolean confidential) {
+        List<FormEntry> formEntries = entries.about(year.id().toString());
+        return new YearView(
+                year.number(),
+                year.goal(),
+                actions.of(year.id()),
+                quarters(year, formEntries),
+                factors(newest(formEntries, "review-factors")),
+                evaluation(newest(formEntries, "evaluate-year")),
+                report(year, formEntries),
+                null,
+                null,
+                end(formEntries, () -> confidential),
+                null,
+                null,
+                null,
+                List.of(),
+                List.of(),
+                null,
+                null,
+                null,
+                confidential ? answers.own(formEntries) : null);
+    }
+
+    /** A year that is still under way has a report only if it was recalled. */
+    private static @Nullable String report(OperatingYear year, List<FormEntry> formEntries) {
+        JsonNode report = year.status() == YearStatus.APPROVED ? null : newest(formEntries, "report-year");
+        return report == null ? null : report.path("summary").asString();
     }
 
     /** The year as it is submitted to a council. */
@@ -149,7 +184,7 @@ public class ReadYear {
     }
 
     /** The open items name debts of firms and unsubmitted projects, so only the team and auditors get them. */
-    private YearView.@Nullable Closure end(OperatingYear operatingYear, List<FormEntry> formEntries) {
+    private YearView.@Nullable Closure end(List<FormEntry> formEntries, BooleanSupplier confidential) {
         return formEntries.stream()
                 .filter(it -> it.form().equals("close-in-order"))
                 .findFirst()
@@ -157,7 +192,7 @@ public class ReadYear {
                         calendar.dayOf(it.at()),
                         it.data().path("farewell").asString(""),
                         Stream.of("money", "matters")
-                                .filter(list -> team.readsConfidential(operatingYear.initiative()))
+                                .filter(list -> confidential.getAsBoolean())
                                 .flatMap(list -> it.data().path(list).valueStream())
                                 .map(row -> new YearView.SettledItem(
                                         row.path("matter").asString(""),

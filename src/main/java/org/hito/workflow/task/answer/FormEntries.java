@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
+import org.hito.audit.record.PassageSource;
 import org.hito.form.ListIds;
 import org.hito.platform.RequestCache;
 import org.hito.workflow.engine.DeployedForms.DeployedForm;
@@ -29,12 +30,29 @@ public class FormEntries implements FormAnswerSource {
     /** Used as the process and element of an imported entry. */
     static final String BROUGHT = "brought-in";
 
+    /** The newest version of each step that is about the initiative {@code :owner} or its founding, as {@link PassageSource#records}. */
+    public static final String CURRENT = """
+            SELECT DISTINCT ON (coalesce(part_of, process), form, business_key, CASE WHEN per_member THEN author END)
+              id AS record, 0 AS part, initiative, at, xmin AS version
+            FROM inbox_entry WHERE initiative = :owner AND (business_key = CAST(initiative AS text) OR 'founding' IN (process, part_of))
+              AND NOT (process = 'brought-in' AND part_of IS NULL AND EXISTS (
+                SELECT 1 FROM inbox_entry later WHERE later.initiative = :owner AND later.form = inbox_entry.form AND later.at > inbox_entry.at))
+            ORDER BY coalesce(part_of, process), form, business_key, CASE WHEN per_member THEN author END, at DESC, id DESC
+            """;
+
     private final JdbcClient jdbc;
     private final JsonMapper json;
 
     FormEntries(JdbcClient jdbc, JsonMapper json) {
         this.jdbc = jdbc;
         this.json = json;
+    }
+
+    public FormEntry get(UUID id) {
+        return jdbc.sql("SELECT * FROM inbox_entry WHERE id = ?")
+                .param(id)
+                .query(row())
+                .single();
     }
 
     /** All entries of an initiative, oldest first. */

@@ -63,8 +63,13 @@ public class StepAnswers {
 
     /** What those who decide on a record read: the chamber's own steps, and then the waived ones. */
     public List<DoneStep> about(String businessKey) {
-        return Stream.concat(own(entries.withoutBallots(businessKey)).stream(), waived(businessKey).stream())
+        return Stream.concat(own(businessKey).stream(), waived(businessKey).stream())
                 .toList();
+    }
+
+    /** The latest answers to the chamber's own steps of a record. */
+    public List<DoneStep> own(String businessKey) {
+        return own(entries.withoutBallots(businessKey));
     }
 
     /** The latest answers to the chamber's own steps among all entries of a record. */

@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.apache.commons.codec.digest.DigestUtils;
 import org.hito.document.DocumentView;
 import org.hito.form.FormValue;
@@ -174,6 +175,13 @@ public class TaskContext implements ReadGrant {
                 .anyMatch(it -> currentUser.person().equals(document.uploadedBy())
                         || StepAnswers.strings(readable(it, reviews.entriesOf(it)))
                                 .contains(document.id().toString()));
+    }
+
+    @Override
+    public Stream<UUID> otherInitiatives() {
+        List<TaskRow> open = queries.routed();
+        Set<String> mine = myTasks.doable(open.stream().map(TaskRow::id).toList());
+        return open.stream().filter(it -> mine.contains(it.id())).flatMap(it -> Stream.ofNullable(it.initiative()));
     }
 
     private record Granting(UUID person, UUID initiative) {}
