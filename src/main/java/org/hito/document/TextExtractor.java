@@ -41,8 +41,10 @@ final class TextExtractor {
     /** About a page, ending with a line, or else with a word. */
     private static final Pattern PIECE = Pattern.compile("(?s).{1,3000}\\z|.{1500,3000}\\n|.{1,3000}\\s|.{1,3000}");
 
-    private static final Pattern HYPHENATED = Pattern.compile("(?<=\\p{L})[-\\u00ad]\\h?\\R(?=\\p{Ll})");
+    private static final Pattern HYPHENATED = Pattern.compile("(?<=\\p{L})[-\\u00ad]\\h*\\R\\s*(?=\\p{Ll})");
     private static final Pattern CONTROL = Pattern.compile("[\\p{Cc}\\p{Cs}\\u00ad&&[^\\n\\t]]");
+
+    private static final Pattern NOTE_MARK = Pattern.compile("\\[(foot|end)noteRef:\\d+]");
 
     private final Path file;
     private final long start = System.nanoTime();
@@ -116,7 +118,9 @@ final class TextExtractor {
         OPCPackage office = OPCPackage.open(file.toFile(), PackageAccess.READ);
         try {
             if (type == FileType.DOCX) {
-                addInPieces(new XWPFWordExtractor(new XWPFDocument(office)).getText());
+                addInPieces(NOTE_MARK
+                        .matcher(new XWPFWordExtractor(new XWPFDocument(office)).getText())
+                        .replaceAll(""));
             } else {
                 XMLSlideShow show = new XMLSlideShow(office);
                 var slides = new SlideShowExtractor<>(show);

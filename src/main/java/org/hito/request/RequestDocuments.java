@@ -18,6 +18,7 @@ import org.hito.council.item.FrozenDocumentRenderer;
 import org.hito.council.item.FrozenDocuments;
 import org.hito.document.DocumentView;
 import org.hito.document.FrozenFileReferences;
+import org.hito.initiative.InitiativeAccess;
 import org.hito.platform.sql.Rows;
 import org.hito.workflow.task.answer.DoneStep;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -80,13 +81,16 @@ class RequestDocuments implements FrozenDocuments, FrozenDocumentRenderer, Froze
     /** A vote on a request that the council has decided. */
     record DecidedVote(UUID request, UUID item, UUID round) {}
 
-    List<UUID> initiativesOf(List<UUID> requests) {
-        return requests.isEmpty()
-                ? List.of()
-                : jdbc.sql("SELECT DISTINCT initiative FROM request WHERE id = ANY (?)")
-                        .param(requests.toArray(UUID[]::new))
-                        .query(UUID.class)
-                        .list();
+    /** The initiatives that have put a request to a council and that the current user does not see, by the request's matter. */
+    Map<UUID, UUID> unseenInitiatives(InitiativeAccess access) {
+        Map<UUID, UUID> initiatives = new HashMap<>();
+        access.bind(jdbc.sql("""
+                SELECT p.item, i.id FROM request_paper p JOIN request r ON r.id = p.request JOIN initiative_view i ON i.id = r.initiative
+                WHERE %s IS NOT TRUE
+                """.formatted(InitiativeAccess.READABLE))).query(row -> {
+            initiatives.put(row.getObject(1, UUID.class), row.getObject(2, UUID.class));
+        });
+        return initiatives;
     }
 
     /** Oldest first. */

@@ -17,12 +17,14 @@ import org.hito.council.round.RoundAccess;
 import org.hito.council.round.RoundList;
 import org.hito.council.session.recall.WithdrawUndecidedMatters;
 import org.hito.document.DocumentView;
+import org.hito.initiative.InitiativeAccess;
+import org.hito.initiative.document.FileNamingTexts;
 import org.hito.initiative.document.ReadGrant;
 import org.springframework.stereotype.Component;
 
 /** Loads the council's votes on a {@link Request}, and decides who may read the documents submitted for them. */
 @Component
-class RequestVotes implements ReadGrant {
+class RequestVotes implements ReadGrant, FileNamingTexts {
 
     /** A document, and the latest round of the vote on it. */
     record Vote(RequestDocument paper, Round round) {}
@@ -30,10 +32,12 @@ class RequestVotes implements ReadGrant {
     private final RequestDocuments documents;
     private final RoundList rounds;
     private final RoundAccess access;
+    private final InitiativeAccess initiatives;
     private final WithdrawUndecidedMatters withdrawal;
     private final DecidedConditions decidedConditions;
 
     RequestVotes(
+            InitiativeAccess initiatives,
             RequestDocuments documents,
             RoundList rounds,
             RoundAccess access,
@@ -42,6 +46,7 @@ class RequestVotes implements ReadGrant {
         this.documents = documents;
         this.rounds = rounds;
         this.access = access;
+        this.initiatives = initiatives;
         this.withdrawal = withdrawal;
         this.decidedConditions = decidedConditions;
     }
@@ -106,7 +111,16 @@ class RequestVotes implements ReadGrant {
 
     @Override
     public Stream<UUID> otherInitiatives() {
-        return documents.initiativesOf(readableOutside(List.of())).stream();
+        Map<UUID, UUID> unseen = documents.unseenInitiatives(initiatives);
+        return unseen.isEmpty()
+                ? Stream.empty()
+                : rounds.visibleAmong(unseen.keySet()).stream().map(unseen::get);
+    }
+
+    @Override
+    public Stream<String> namingTexts() {
+        return Stream.of(
+                "SELECT p.content FROM request_paper p JOIN request r ON r.id = p.request WHERE r.initiative = :owner");
     }
 
     boolean hasDecided(Request request) {

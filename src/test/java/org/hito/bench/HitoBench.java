@@ -152,7 +152,7 @@ class HitoBench {
         }
         EnlargeFolder.enlarge(data, TIMES);
         try (Server server = Server.hito(data)) {
-            PassageSearches.measure(RESULTS, server, data);
+            PassageSearches.measure(RESULTS, server);
         }
     }
 

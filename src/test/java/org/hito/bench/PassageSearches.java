@@ -96,10 +96,10 @@ final class PassageSearches {
                 .until(() -> !client.get("director", "/api/search").body().has("indexed"));
     }
 
-    static void measure(Table table, Server server, Path data) throws Exception {
+    static void measure(Table table, Server server) throws Exception {
         awaitIndex(server);
         Crowd.warm(server);
-        Quiet.await(data);
+
         for (String name : List.of("director", "council1")) {
             Person reader = new Person(server, name);
             Turns.Work home = () -> reader.open("/");

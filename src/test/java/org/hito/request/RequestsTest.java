@@ -22,6 +22,7 @@ import org.hito.council.round.Round;
 import org.hito.council.round.matter.ItemSummaries;
 import org.hito.council.rule.Vote;
 import org.hito.creation.phase.CreationFixture.Stage;
+import org.hito.dashboard.search.FileIndexer;
 import org.hito.testing.Answer;
 import org.hito.testing.Api;
 import org.hito.testing.AtDepth;
@@ -56,6 +57,9 @@ class RequestsTest extends ReleaseTestBase {
 
     @Autowired
     RecordCheck check;
+
+    @Autowired
+    FileIndexer files;
 
     private Stage stage;
     private UUID professional;
@@ -176,6 +180,10 @@ class RequestsTest extends ReleaseTestBase {
 
         assertThat(read(chair, "/api/search?type=answer&q=mision").findValuesAsString("url"))
                 .containsExactly(path + "/papers/1");
+        files.indexNewFiles();
+        assertThat(read(chair, "/api/search?type=file&q=pdf&initiative=" + stage.initiative())
+                        .findValuesAsString("id"))
+                .contains(file);
 
         Round round = creation.openRound(stage);
         assertThat(round.item().text()).contains("¿Se aprueba este viaje?", "Misión");

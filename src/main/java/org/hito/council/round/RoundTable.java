@@ -191,12 +191,13 @@ public class RoundTable {
                 () -> restrictedDocumentsToday(initiatives, person)));
     }
 
+    /** The subquery hides the ids from the planner, which would otherwise plan the view of conflicts for each call. */
     private Map<UUID, RestrictedDocuments> restrictedDocumentsToday(Collection<UUID> initiatives, UUID person) {
         Map<UUID, List<RestrictedDocuments.SubmittedMatter>> mattersByInitiative = new HashMap<>();
         jdbc.sql(
                         "SELECT i.id, i.type, i.initiative, i.phase, i.project, i.submitted_at AS at, ARRAY(SELECT r.id FROM council_round r WHERE r.item = i.id) AS rounds, "
                                 + RECUSED
-                                + " FROM council_item i WHERE i.initiative = ANY (:initiatives) ORDER BY i.submitted_at, i.id")
+                                + " FROM council_item i WHERE i.initiative = ANY (CAST((SELECT :initiatives) AS uuid[])) ORDER BY i.submitted_at, i.id")
                 .param("person", person)
                 .param("initiatives", initiatives.toArray(UUID[]::new))
                 .query(row -> {

@@ -13,10 +13,11 @@ import org.springframework.stereotype.Component;
 @Component
 public class FileIndexer {
 
-    /** The files that are not in the index, as what follows {@code FROM}. */
-    static final String WAITING =
-            "(%s) d WHERE NOT EXISTS (SELECT 1 FROM search_entry WHERE source = 'file' AND record = d.id)"
-                    .formatted(FileTexts.FILES);
+    /** The files that are not in the index, as what follows {@code FROM}. Counting first is faster when there are none. */
+    static final String WAITING = """
+            (%1$s) d WHERE (SELECT count(*) FROM (%1$s) f) <> (SELECT count(*) FROM search_entry WHERE source = 'file')
+              AND NOT EXISTS (SELECT 1 FROM search_entry WHERE source = 'file' AND record = d.id)
+            """.formatted(FileTexts.FILES);
 
     private static final int BATCH = 20;
 

@@ -49,6 +49,9 @@ public class GlobalSearch {
     /** The same for passages, which take longer to read. */
     private static final int SAMPLE_PASSAGES = 3;
 
+    private static final int FEW_PASSAGES = 5;
+    private static final int NEAR_NAMES = 2;
+
     /** {@link NameSearch} cannot be narrowed to an initiative, so its results are filtered afterwards. */
     private static final int NAMES_TO_FILTER = 1_000;
 
@@ -111,7 +114,41 @@ public class GlobalSearch {
         if (corrected != null) {
             groups = withPassages(asTyped(corrected, only, limit), corrected, only, limit, index);
         }
-        return new Results(exact.found(), groups, groups.isEmpty() ? null : corrected, index.percent());
+        corrected = groups.isEmpty() ? null : corrected;
+        return new Results(
+                exact.found(),
+                withNearMatches(groups, Objects.requireNonNullElse(corrected, text), only, limit, index),
+                corrected,
+                index.percent());
+    }
+
+    /** Adds near matches to a search of several words that has few passages. */
+    private List<Group> withNearMatches(
+            List<Group> groups, String text, SearchFilter only, int limit, PassageSearch.IndexState index) {
+        SearchTerms terms = SearchTerms.of(text);
+        NearMatches near = NearMatches.of(terms);
+        List<SearchHit> exact =
+                groups.stream().flatMap(it -> it.hits().stream()).toList();
+        if (terms.words().size() < 2
+                || near.words().isEmpty()
+                || !only.includes(NearMatches.TYPE)
+                || exact.stream().filter(it -> it.snippet() != null).count() >= FEW_PASSAGES) {
+            return groups;
+        }
+        Stream<SearchHit> names = exact.isEmpty()
+                ? Stream.concat(Stream.of(new SearchTerms(near.words()).text()), near.shorterSearches())
+                        .flatMap(it -> records.find(it, new SearchFilter("", only.initiative()), NEAR_NAMES).stream())
+                        .distinct()
+                        .limit(NEAR_NAMES)
+                        .map(it -> it.as(NearMatches.TYPE))
+                : Stream.empty();
+        List<SearchHit> hits = Stream.concat(names, passages.near(near, exact, only, limit, index).stream())
+                .limit(limit)
+                .toList();
+        return hits.isEmpty()
+                ? groups
+                : Stream.concat(groups.stream(), Stream.of(new Group(NearMatches.TYPE, hits)))
+                        .toList();
     }
 
     private List<Group> withPassages(

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -14,6 +15,7 @@ import java.util.UUID;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hito.audit.record.Passage;
@@ -28,6 +30,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.context.event.EventListener;
+import org.springframework.context.i18n.LocaleContext;
+import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.dao.TransientDataAccessException;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.scheduling.annotation.Scheduled;
@@ -65,7 +69,7 @@ public class PassageIndex {
     private static final String WRITE = """
             WITH entry AS (
               INSERT INTO search_entry VALUES (:source, :record, :part, :owner, :initiative, :at, :version, CAST(:words AS tsvector)) RETURNING words)
-            INSERT INTO search_word SELECT word FROM entry, unnest(tsvector_to_array(words)) word ON CONFLICT DO NOTHING
+            INSERT INTO search_word SELECT word FROM entry, unnest(tsvector_to_array(words)) word WHERE word NOT LIKE '#%' ON CONFLICT DO NOTHING
             """;
 
     /** An erased name must not stay among the words. */
@@ -186,8 +190,9 @@ public class PassageIndex {
                 .params(change.source().name(), ref.record(), ref.part())
                 .query(String.class)
                 .list();
-        Map<String, Set<Integer>> words =
-                change.version() == null ? Map.of() : words(passages.apply(ref).toList());
+        Map<String, Set<Integer>> words = change.version() == null
+                ? Map.of()
+                : words(inSpanish(() -> passages.apply(ref).toList()));
         if (change.version() != null) {
             jdbc.sql(WRITE)
                     .param("source", change.source().name())
@@ -211,11 +216,27 @@ public class PassageIndex {
         }
     }
 
+    /** The labels in the index must not depend on whose search wrote it. */
+    private static List<Passage> inSpanish(Supplier<List<Passage>> passages) {
+        LocaleContext before = LocaleContextHolder.getLocaleContext();
+        LocaleContextHolder.setLocale(Locale.of("es"));
+        try {
+            return passages.get();
+        } finally {
+            LocaleContextHolder.setLocaleContext(before);
+        }
+    }
+
     private static Map<String, Set<Integer>> words(List<Passage> passages) {
         Map<String, Set<Integer>> words = new HashMap<>();
         for (int i = 0; i < passages.size(); i++) {
             int position = i % POSITIONS + 1;
-            SearchWord.runs(SearchPatterns.plainFullText(passages.get(i).text()))
+            Stream.concat(
+                            SearchWord.runs(
+                                    SearchPatterns.plainFullText(passages.get(i).text())),
+                            SearchWord.runs(SearchPatterns.plainFullText(
+                                            passages.get(i).label()))
+                                    .map(NearMatches.LABEL::concat))
                     .filter(it -> it.length() <= LONGEST_WORD)
                     .forEach(it ->
                             words.computeIfAbsent(it, _ -> new HashSet<>()).add(position));

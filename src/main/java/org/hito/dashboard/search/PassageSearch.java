@@ -8,9 +8,12 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hito.audit.record.Passage;
@@ -46,16 +49,19 @@ class PassageSearch {
     /** A page is usually full after these records. Only otherwise are the rest listed. */
     private static final int FIRST_RECORDS = 40;
 
+    /** How many readable records are ranked for near matches. */
+    private static final int RANKED_RECORDS = 25;
+
     /** So many passages of one record count towards a full page, so that a long document does not fill it alone. */
     private static final int SHARE_OF_PAGE = 3;
 
     /** The subquery keeps the planner from checking access, or reading words, before it has sorted. */
     private static final String CANDIDATES = """
             SELECT source, record, part, initiative, at, (SELECT name FROM initiative_view WHERE id = s.initiative)
-            FROM (SELECT source, record, part, initiative, at, ctid AS place FROM search_entry
-              WHERE %s AND source || '' = ANY (:sources) AND (owner = ANY (:behind)) IS NOT TRUE
+            FROM (SELECT source, record, part, initiative, at, place FROM %s e
+              WHERE source || '' = ANY (:sources) AND (owner = ANY (:behind)) IS NOT TRUE
                 AND coalesce(initiative = CAST(:initiative AS uuid), CAST(:initiative AS uuid) IS NULL)
-              ORDER BY source = ANY (:submitted), at DESC, source, record, part OFFSET 0) s
+              ORDER BY score DESC, source = ANY (:submitted), at DESC, record, part, source OFFSET 0) s
             WHERE (%s) AND %s AND %s
             LIMIT :rows
             """;
@@ -122,7 +128,47 @@ class PassageSearch {
         List<PassageQuery> queries = anywhere.wholeWordsFirst();
         return types(filter)
                 .flatMap(type -> find(type, queries, filter, limit, state).stream())
-                .map(it -> hit(it, terms))
+                .map(it -> hit(it.record().source().kind().type(), it, terms))
+                .toList();
+    }
+
+    /**
+     * Passages that have most of the words, the best first.
+     *
+     * @param exact the results that have all words. If there are any, so must a near match
+     */
+    List<SearchHit> near(NearMatches near, List<SearchHit> exact, SearchFilter filter, int limit, IndexState state) {
+        int least = exact.isEmpty()
+                ? Math.ceilDiv(near.words().size(), 2)
+                : near.words().size();
+        UserAccessScope scope = records.scope();
+        String entries = "(SELECT e.*, n.* FROM (%s) n JOIN search_entry e ON e.ctid = n.place WHERE n.score >= %d)"
+                .formatted(near.places(scope), Math.max(1, exact.isEmpty() ? least - 1 : least));
+        Set<List<Object>> distinct = new HashSet<>();
+        List<Found> passages = Stream.of(RANKED_RECORDS * 2, Integer.MAX_VALUE)
+                .flatMap(rows ->
+                        candidates(entries, "true", scope, index.sources(_ -> true), filter, rows, state).stream())
+                .distinct()
+                .flatMap(record -> read(record).stream().map(text -> Map.entry(record, text)))
+                .limit(RANKED_RECORDS)
+                .flatMap(read ->
+                        read.getValue().passages().stream().map(it -> new Found(read.getKey(), read.getValue(), it, 0)))
+                .filter(it ->
+                        distinct.add(List.of(it.text().subject(), it.passage().text())))
+                .toList();
+        Predicate<Found> shown = it -> exact.stream()
+                .anyMatch(hit -> hit.snippet() != null
+                        && hit.id().equals(it.record().ref().record())
+                        && it.passage().text().contains(hit.snippet()));
+        return near.rank(
+                        passages,
+                        least,
+                        it -> it.passage().label() + " " + it.passage().text(),
+                        it -> it.text().title() + " "
+                                + Objects.toString(it.record().initiativeName(), ""))
+                .filter(shown.negate())
+                .limit(limit)
+                .map(it -> hit(NearMatches.TYPE, it, new SearchTerms(near.words())))
                 .toList();
     }
 
@@ -193,17 +239,30 @@ class PassageSearch {
     private List<Candidate> candidates(
             String type, PassageQuery query, SearchFilter filter, int rows, IndexState state) {
         UserAccessScope scope = records.scope();
-        List<PassageSource> sources = index.sources(it -> it.type().equals(type));
+        String rest = query.onReading(scope);
+        return candidates(
+                "(SELECT *, ctid AS place, 0 AS score FROM search_entry WHERE %s)".formatted(query.inOneRecord(scope)),
+                rest == null ? "true" : "(SELECT %s FROM search_entry WHERE ctid = s.place)".formatted(rest),
+                scope,
+                index.sources(it -> it.type().equals(type)),
+                filter,
+                rows,
+                state);
+    }
+
+    private List<Candidate> candidates(
+            String entries,
+            String condition,
+            UserAccessScope scope,
+            List<PassageSource> sources,
+            SearchFilter filter,
+            int rows,
+            IndexState state) {
         String readable = sources.stream()
                 .map(it -> "WHEN '%s' THEN %s"
                         .formatted(it.name(), scope.condition(it.candidates(), ReadRule.AUDITORS, "")))
                 .collect(Collectors.joining(" ", "CASE source ", " END"));
-        String rest = query.onReading(scope);
-        String sql = CANDIDATES.formatted(
-                query.inOneRecord(scope),
-                readable,
-                Exclusion.listed("s.initiative"),
-                rest == null ? "true" : "(SELECT %s FROM search_entry WHERE ctid = s.place)".formatted(rest));
+        String sql = CANDIDATES.formatted(entries, readable, Exclusion.listed("s.initiative"), condition);
         return scope.applyTo(jdbc.sql(sql))
                 .param("sources", names(sources))
                 .param("submitted", names(index.sources(Kind.SUBMITTED::equals)))
@@ -222,17 +281,18 @@ class PassageSearch {
         return sources.stream().map(PassageSource::name).toArray(String[]::new);
     }
 
-    private SearchHit hit(Found found, SearchTerms terms) {
+    private SearchHit hit(String type, Found found, SearchTerms terms) {
         Candidate record = found.record();
         return new SearchHit(
-                record.source().kind().type(),
+                type,
                 record.ref().record(),
                 found.text().title(),
                 found.text().path() + found.passage().place(),
                 record.ref().initiative(),
                 record.initiativeName(),
                 found.passage().label(),
-                calendar.dayOf(record.at()),
+                // A record that still changes has no one date.
+                record.source().kind() == Kind.ANSWER ? null : calendar.dayOf(record.at()),
                 null,
                 Snippets.cut(found.passage().text(), terms));
     }

@@ -39,6 +39,10 @@ public record SearchHit(
         return new SearchHit(type, id, title, url, initiative, initiativeName, note, day, status, null);
     }
 
+    SearchHit as(String group) {
+        return new SearchHit(group, id, title, url, initiative, initiativeName, note, day, status, snippet);
+    }
+
     /** The line below the title. */
     public String details(@Nullable String formattedDay) {
         return Stream.of(note, formattedDay, initiativeName)

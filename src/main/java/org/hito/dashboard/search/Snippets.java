@@ -3,6 +3,7 @@ package org.hito.dashboard.search;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -29,7 +30,9 @@ public final class Snippets {
     private final SearchTerms search;
 
     public Snippets(String search) {
-        this.search = SearchTerms.of(search);
+        this.search = new SearchTerms(SearchTerms.of(search).words().stream()
+                .filter(it -> !NearMatches.isFiller(it.text()))
+                .toList());
     }
 
     /** The sentence with the most words, and others only for the words that it lacks. */
@@ -37,7 +40,7 @@ public final class Snippets {
         List<String> sentences = List.of(SENTENCE_END.split(passage.strip()));
         SortedMap<Integer, String> chosen = new TreeMap<>();
         SearchTerms missing = terms;
-        while (missing.isSpecific() && chosen.size() < SENTENCES) {
+        for (int n = 0; n < SENTENCES && (n == 0 || missing.overlaps(passage)); n++) {
             SearchTerms wanted = missing;
             int best = 0;
             long most = 0;
@@ -76,11 +79,11 @@ public final class Snippets {
         return pieces;
     }
 
-    /** The address with a text fragment, from which a browser scrolls to the first search word and highlights the words around it. */
+    /** The address with a text fragment, from which a browser scrolls to the search words and highlights the words around it. */
     public String link(String url, String snippet) {
         return Stream.of(snippet.split("\\[…]|[·•]"))
-                .flatMap(part -> matches(part, search).limit(1).map(it -> around(part, it)))
-                .findFirst()
+                .max(Comparator.comparingLong(search::score))
+                .flatMap(part -> matches(part, search).findFirst().map(it -> around(part, it)))
                 .map(it -> URLEncoder.encode(it, StandardCharsets.UTF_8)
                         .replace("+", "%20")
                         .replace("-", "%2D"))

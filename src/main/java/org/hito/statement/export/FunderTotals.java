@@ -35,6 +35,7 @@ public class FunderTotals implements OrganisationProfileSource {
 
     private static final List<Column> COLUMNS = List.of(
             new Column("pledged", StatementTotal::pledged),
+            new Column("lapsed", it -> it.lapsed().signum() == 0 ? null : it.lapsed()),
             new Column("outstanding", StatementTotal::outstanding),
             new Column("received", StatementTotal::received),
             new Column("expenses", StatementTotal::expenses),

@@ -30,6 +30,8 @@ import org.hito.testing.Pdfs;
 import org.hito.testing.TestPostgres;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.jdbc.core.JdbcTemplate;
@@ -181,8 +183,14 @@ class PassageSearchIT {
 
     @Test
     void hiddenRecordsChangeNeitherResultsNorSpellings() {
-        List<String> searches =
-                List.of("lectura", "lectura ventas", "lectvra", "zarzaparrilla", "zarsaparrilla", "venta");
+        List<String> searches = List.of(
+                "lectura",
+                "lectura ventas",
+                "lectvra",
+                "zarzaparrilla",
+                "zarsaparrilla",
+                "venta",
+                "cuál lectura de zarzaparrilla ventas");
         List<JsonNode> before = searches.stream().map(it -> find("chair", it)).toList();
 
         for (int i = 0; i < 45; i++) {
@@ -244,8 +252,9 @@ class PassageSearchIT {
         files.indexNewFiles();
 
         assertThat(find("director", "uchuva").findValuesAsString("id")).containsExactly(whole, inside);
-        assertThat(urls("director", "gulupa relleno")).hasSize(1);
-        assertThat(urls("director", "gulupa curuba")).isEmpty();
+        assertThat(find("director", "gulupa relleno").findValuesAsString("type"))
+                .containsExactly("file-text");
+        assertThat(find("director", "gulupa curuba").findValuesAsString("type")).containsExactly("near", "near");
         assertThat(urls("director", "lulo")).as("a fragment of many words").hasSize(1);
     }
 
@@ -261,6 +270,21 @@ class PassageSearchIT {
                 .allMatch(it -> it.path("initiative").asString().equals(energy));
         assertThat(find("director", "empresas&type=matter").findValuesAsString("type"))
                 .containsOnly("matter");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "vision energia, En 2032",
+        "cuál es la visión de energía para 2032, En 2032",
+        "por qué espera bolsa talento bilingüe, talento bilingüe"
+    })
+    void aQuestionFindsThePassagesWithMostOfItsWords(String question, String answer) {
+        assertThat(find("director", question)
+                        .path("results")
+                        .valueStream()
+                        .filter(it -> it.path("type").asString().equals("near"))
+                        .limit(3))
+                .anyMatch(it -> it.toString().contains(answer));
     }
 
     @Test

@@ -31,6 +31,12 @@ class SnippetsTest {
     }
 
     @Test
+    void showsTheBeginningOfAPassageThatLacksTheWords() {
+        assertThat(Snippets.cut("Primero esto. Luego aquello.", SearchTerms.of("visión energía")))
+                .isEqualTo("Primero esto.");
+    }
+
+    @Test
     void marksWholeWordsAndIgnoresShortOnes() {
         assertThat(new Snippets("red de ACCION").marked("«Acciones» de la red."))
                 .filteredOn(Snippets.Piece::marked)

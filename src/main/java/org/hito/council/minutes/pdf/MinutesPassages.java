@@ -21,6 +21,7 @@ import org.hito.council.minutes.MinutesStatus;
 import org.hito.council.minutes.MinutesTable;
 import org.hito.council.minutes.MinutesText;
 import org.hito.council.minutes.MinutesText.Part;
+import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 
@@ -42,18 +43,21 @@ class MinutesPassages implements PassageSource.Declaration {
     private final MinutesAccess access;
     private final MinutesCopies copies;
     private final MinutesExtracts extracts;
+    private final MessageSource messages;
 
     MinutesPassages(
             MinutesTable table,
             MinutesList list,
             MinutesAccess access,
             MinutesCopies copies,
-            MinutesExtracts extracts) {
+            MinutesExtracts extracts,
+            MessageSource messages) {
         this.table = table;
         this.list = list;
         this.access = access;
         this.copies = copies;
         this.extracts = extracts;
+        this.messages = messages;
     }
 
     @Override
@@ -83,6 +87,7 @@ class MinutesPassages implements PassageSource.Declaration {
         String language = LocaleContextHolder.getLocale().getLanguage();
         MinutesText text = minutes.in(language);
         String path = "/minutes/" + minutes.id();
+        String title = text.title() + Passage.CELLS + text.body();
         if (access.sees(minutes)) {
             Set<Integer> hidden = access.hiddenPoints(minutes);
             if (hidden.contains(ref.part())) {
@@ -91,14 +96,12 @@ class MinutesPassages implements PassageSource.Declaration {
             text = copies.text(minutes, language, hidden);
         } else if (ref.initiative() != null && extracts.mayRead(minutes, ref.initiative())) {
             path += "/extracts/" + ref.initiative();
+            title = messages.getMessage("search.place.extract", new Object[] {title}, LocaleContextHolder.getLocale());
         } else {
             return Optional.empty();
         }
-        return Optional.of(new Text(
-                minutes.id(),
-                text.title() + Passage.CELLS + text.body(),
-                path,
-                passages(text, ref.part()).toList()));
+        return Optional.of(
+                new Text(minutes.id(), title, path, passages(text, ref.part()).toList()));
     }
 
     private static Stream<Passage> passages(MinutesText text, int point) {

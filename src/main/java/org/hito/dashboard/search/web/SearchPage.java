@@ -104,12 +104,7 @@ class SearchPage {
                                         .flatMap(it -> it.hits().stream())
                                         .flatMap(it -> Stream.ofNullable(it.initiative())))
                         .toList()));
-        model.addAttribute(
-                "types",
-                Stream.concat(Stream.of(type), results.groups().stream().map(GlobalSearch.Group::type))
-                        .filter(it -> it.matches("[a-z-]+") && !results.groups().isEmpty())
-                        .distinct()
-                        .toList());
+
         model.addAttribute("snippets", new Snippets(Objects.requireNonNullElse(results.corrected(), q)));
         model.addAttribute("indexed", results.indexed());
         model.addAttribute("corrected", results.corrected());
