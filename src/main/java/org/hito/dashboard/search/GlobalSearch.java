@@ -142,7 +142,7 @@ public class GlobalSearch {
                         .limit(NEAR_NAMES)
                         .map(it -> it.as(NearMatches.TYPE))
                 : Stream.empty();
-        List<SearchHit> hits = Stream.concat(names, passages.near(near, exact, only, limit, index).stream())
+        List<SearchHit> hits = Stream.concat(names, passages.near(terms, !exact.isEmpty(), only, limit, index).stream())
                 .limit(limit)
                 .toList();
         return hits.isEmpty()

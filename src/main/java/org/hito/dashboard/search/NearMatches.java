@@ -105,11 +105,14 @@ record NearMatches(List<SearchWord> words) {
                 long all = patterns.stream()
                         .filter(it -> inText.contains(it) || it.matcher(names).find())
                         .count();
+                // A word that names the initiative or record says nothing more about one of its passages.
+                List<Pattern> telling =
+                        inText.stream().filter(it -> !it.matcher(names).find()).toList();
                 scored.add(new Scored<>(
                         passage,
-                        inText,
+                        telling,
                         all,
-                        inText.stream()
+                        telling.stream()
                                 .mapToLong(it -> it.matcher(text).results().count())
                                 .sum()));
             }

@@ -13,7 +13,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hito.audit.record.Passage;
@@ -135,15 +134,14 @@ class PassageSearch {
     /**
      * Passages that have most of the words, the best first.
      *
-     * @param exact the results that have all words. If there are any, so must a near match
+     * @param exact whether some results have all words. Then a near match needs them all too
      */
-    List<SearchHit> near(NearMatches near, List<SearchHit> exact, SearchFilter filter, int limit, IndexState state) {
-        int least = exact.isEmpty()
-                ? Math.ceilDiv(near.words().size(), 2)
-                : near.words().size();
+    List<SearchHit> near(SearchTerms terms, boolean exact, SearchFilter filter, int limit, IndexState state) {
+        NearMatches near = NearMatches.of(terms);
+        int least = exact ? near.words().size() : Math.ceilDiv(near.words().size(), 2);
         UserAccessScope scope = records.scope();
         String entries = "(SELECT e.*, n.* FROM (%s) n JOIN search_entry e ON e.ctid = n.place WHERE n.score >= %d)"
-                .formatted(near.places(scope), Math.max(1, exact.isEmpty() ? least - 1 : least));
+                .formatted(near.places(scope), Math.max(1, exact ? least : least - 1));
         Set<List<Object>> distinct = new HashSet<>();
         List<Found> passages = Stream.of(RANKED_RECORDS * 2, Integer.MAX_VALUE)
                 .flatMap(rows ->
@@ -156,17 +154,13 @@ class PassageSearch {
                 .filter(it ->
                         distinct.add(List.of(it.text().subject(), it.passage().text())))
                 .toList();
-        Predicate<Found> shown = it -> exact.stream()
-                .anyMatch(hit -> hit.snippet() != null
-                        && hit.id().equals(it.record().ref().record())
-                        && it.passage().text().contains(hit.snippet()));
         return near.rank(
                         passages,
                         least,
                         it -> it.passage().label() + " " + it.passage().text(),
                         it -> it.text().title() + " "
                                 + Objects.toString(it.record().initiativeName(), ""))
-                .filter(shown.negate())
+                .filter(it -> !terms.matches(it.passage().text()))
                 .limit(limit)
                 .map(it -> hit(NearMatches.TYPE, it, new SearchTerms(near.words())))
                 .toList();
