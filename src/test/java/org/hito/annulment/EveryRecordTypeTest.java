@@ -21,6 +21,7 @@ import org.hito.audit.record.LiveTables;
 import org.hito.audit.record.RecordType;
 import org.hito.audit.record.RecordTypes;
 import org.hito.creation.phase.CreationFixture;
+import org.hito.dashboard.search.FileIndexer;
 import org.hito.finance.MoneyFixture;
 import org.hito.testing.Answer;
 import org.hito.testing.Api;
@@ -51,6 +52,9 @@ import tools.jackson.databind.json.JsonMapper;
 class EveryRecordTypeTest {
 
     private static final String GROUNDS = "Error de digitación.";
+
+    @Autowired
+    FileIndexer fileIndexer;
 
     @Autowired
     ApplicationContext context;
@@ -188,6 +192,7 @@ class EveryRecordTypeTest {
         Stream.concat(Stream.of(fixture.path() + "/status"), sample.unchanged(fixture).stream())
                 .forEach(it -> figures.put(it, read(fixture.stage.director(), it)));
         tables.all().forEach(table -> figures.put(table.name(), read(auditor, "/api/tables/" + table.name() + ".csv")));
+        fileIndexer.indexNewFiles();
         for (String words : List.of(mistake.wrong(), mistake.right())) {
             figures.put(
                     words,

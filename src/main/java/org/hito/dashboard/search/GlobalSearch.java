@@ -135,9 +135,12 @@ public class GlobalSearch {
                 || exact.stream().filter(it -> it.snippet() != null).count() >= FEW_PASSAGES) {
             return groups;
         }
-        Stream<SearchHit> names = exact.isEmpty()
+        SearchFilter anyType = new SearchFilter("", only.initiative());
+        Stream<SearchHit> names = exact.stream().allMatch(it -> it.snippet() != null)
                 ? Stream.concat(Stream.of(new SearchTerms(near.words()).text()), near.shorterSearches())
-                        .flatMap(it -> records.find(it, new SearchFilter("", only.initiative()), NEAR_NAMES).stream())
+                        .flatMap(it -> Stream.concat(
+                                hits(nameSearch.find(it, NEAR_NAMES)).filter(anyType::includes),
+                                records.find(it, anyType, NEAR_NAMES).stream()))
                         .distinct()
                         .limit(NEAR_NAMES)
                         .map(it -> it.as(NearMatches.TYPE))

@@ -14,7 +14,7 @@ import org.hito.initiative.UserAccessScope;
 import org.hito.platform.text.SearchPatterns;
 
 /**
- * Ranks passages for a search whose words do not all stand in one of them, such as a question. A word also counts if it is in the
+ * Ranks passages for a search whose words are not all in one of them, such as a question. A word also counts if it is in the
  * passage's label, or in the name of its record or initiative.
  *
  * @param words without those that carry no subject

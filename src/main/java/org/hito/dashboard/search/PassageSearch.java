@@ -30,6 +30,7 @@ import org.hito.platform.problem.ProblemException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.beans.factory.annotation.Value;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
@@ -41,9 +42,6 @@ import org.springframework.stereotype.Component;
 class PassageSearch {
 
     private static final Logger LOG = LoggerFactory.getLogger(PassageSearch.class);
-
-    /** How long a search waits for recent changes to be indexed. */
-    private static final Duration PATIENCE = Duration.ofSeconds(1);
 
     /** A page is usually full after these records. Only otherwise are the rest listed. */
     private static final int FIRST_RECORDS = 40;
@@ -85,6 +83,7 @@ class PassageSearch {
     private final People people;
     private final CommunityCalendar calendar;
     private final Clock clock;
+    private final Duration wait;
 
     PassageSearch(
             PassageIndex index,
@@ -92,19 +91,21 @@ class PassageSearch {
             JdbcClient jdbc,
             People people,
             CommunityCalendar calendar,
-            Clock clock) {
+            Clock clock,
+            @Value("${hito.search.wait:1s}") Duration wait) {
         this.index = index;
         this.records = records;
         this.jdbc = jdbc;
         this.people = people;
         this.calendar = calendar;
         this.clock = clock;
+        this.wait = wait;
     }
 
     /** Indexes recent changes first. Another person's upload of a moment ago is not counted, because it may be hidden from the user. */
     IndexState prepare() {
         List<PassageIndex.Behind> behind =
-                RequestCache.isOn() ? RequestCache.suspended(() -> index.update(PATIENCE)) : index.update(PATIENCE);
+                RequestCache.isOn() ? RequestCache.suspended(() -> index.update(wait)) : index.update(wait);
         int missing = behind.size()
                 + jdbc.sql("SELECT count(*) FROM " + FileIndexer.WAITING + " AND (uploaded_by = ? OR uploaded_at < ?)")
                         .params(
@@ -138,6 +139,7 @@ class PassageSearch {
      */
     List<SearchHit> near(SearchTerms terms, boolean exact, SearchFilter filter, int limit, IndexState state) {
         NearMatches near = NearMatches.of(terms);
+        SearchTerms words = new SearchTerms(near.words());
         int least = exact ? near.words().size() : Math.ceilDiv(near.words().size(), 2);
         UserAccessScope scope = records.scope();
         String entries = "(SELECT e.*, n.* FROM (%s) n JOIN search_entry e ON e.ctid = n.place WHERE n.score >= %d)"
@@ -151,8 +153,6 @@ class PassageSearch {
                 .limit(RANKED_RECORDS)
                 .flatMap(read ->
                         read.getValue().passages().stream().map(it -> new Found(read.getKey(), read.getValue(), it, 0)))
-                .filter(it ->
-                        distinct.add(List.of(it.text().subject(), it.passage().text())))
                 .toList();
         return near.rank(
                         passages,
@@ -161,8 +161,10 @@ class PassageSearch {
                         it -> it.text().title() + " "
                                 + Objects.toString(it.record().initiativeName(), ""))
                 .filter(it -> !terms.matches(it.passage().text()))
+                .filter(it -> distinct.add(
+                        List.of(it.text().subject(), Snippets.cut(it.passage().text(), words))))
                 .limit(limit)
-                .map(it -> hit(NearMatches.TYPE, it, new SearchTerms(near.words())))
+                .map(it -> hit(NearMatches.TYPE, it, words))
                 .toList();
     }
 
@@ -204,12 +206,13 @@ class PassageSearch {
         return page.stream().limit(limit).toList();
     }
 
-    /** @param distinct the passages that are results already */
+    /** @param distinct the subjects and snippets of the results so far */
     private static List<Found> matches(Candidate candidate, PassageQuery query, Set<List<Object>> distinct, int limit) {
         List<Found> found = new ArrayList<>();
         read(candidate)
                 .ifPresent(text -> text.passages().stream()
-                        .filter(it -> query.matches(it.text()) && distinct.add(List.of(text.subject(), it.text())))
+                        .filter(it -> query.matches(it.text())
+                                && distinct.add(List.of(text.subject(), Snippets.cut(it.text(), query.terms()))))
                         .limit(limit)
                         .forEach(it -> found.add(new Found(candidate, text, it, found.size()))));
         return found;

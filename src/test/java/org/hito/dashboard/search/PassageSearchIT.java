@@ -275,6 +275,7 @@ class PassageSearchIT {
     @ParameterizedTest
     @CsvSource({
         "vision energia, En 2032",
+        "cambio linea base ahorro compras, Otra línea base",
         "cuál es la visión de energía para 2032, En 2032",
         "por qué espera bolsa talento bilingüe, talento bilingüe"
     })
@@ -285,6 +286,12 @@ class PassageSearchIT {
                         .filter(it -> it.path("type").asString().equals("near"))
                         .limit(3))
                 .anyMatch(it -> it.toString().contains(answer));
+    }
+
+    @Test
+    void aSentenceOfSeveralSubmissionsIsOneResult() {
+        assertThat(find("director", "acordaron cinco retos&type=matter").findValuesAsString("snippet"))
+                .containsOnlyOnce("Cuarenta y dos empresarios acordaron la visión y sus cinco retos.");
     }
 
     @Test

@@ -55,9 +55,15 @@ public class AnswerPassages {
         });
     }
 
+    /** A row with a text keeps its numbers, without which it would say little. */
     private static Stream<Passage> typed(String label, String place, List<FormValue> cells) {
+        boolean hasText = cells.stream().flatMap(AnswerPassages::typed).anyMatch(it -> !it.isBlank());
         return Passage.of(
-                label, place, cells.stream().flatMap(AnswerPassages::typed).toArray(String[]::new));
+                label,
+                place,
+                cells.stream()
+                        .flatMap(it -> hasText && it.kind() == FormValue.Kind.NUMBER ? Stream.of(it.text()) : typed(it))
+                        .toArray(String[]::new));
     }
 
     private static Stream<String> typed(FormValue value) {
