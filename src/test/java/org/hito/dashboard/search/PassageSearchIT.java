@@ -9,8 +9,11 @@ import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeSet;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -99,9 +102,9 @@ class PassageSearchIT {
                 .filteredOn(it -> !STORED.containsKey(it))
                 .containsExactly("project-summary", "request-document");
         List<String> words = new ArrayList<>();
-        for (String source : STORED.keySet()) {
+        for (String source : new TreeSet<>(STORED.keySet())) {
             List<Ref> records = jdbc.query(
-                    "SELECT record, part, initiative FROM search_entry WHERE source = ? AND length(words) > 0 ORDER BY part DESC, at DESC",
+                    "SELECT record, part, initiative FROM search_entry WHERE source = ? AND length(words) > 0 ORDER BY part DESC, at DESC, length(words)",
                     (row, _) -> new Ref(row.getObject(1, UUID.class), row.getInt(2), row.getObject(3, UUID.class)),
                     source);
             for (Ref ref :
@@ -141,15 +144,15 @@ class PassageSearchIT {
 
     private String plant(PassageSource source, Ref ref, String word) throws SQLException {
         String[] place = STORED.get(source.name()).split(" ", 3);
-        String start = source.passages()
+        String line = source.passages()
                 .apply(ref)
                 .findFirst()
                 .orElseThrow()
                 .text()
                 .lines()
                 .toList()
-                .getLast()
-                .split(" · |[\"']", 2)[0];
+                .getLast();
+        String start = Collections.max(List.of(line.split(" · |[\"']")), Comparator.comparingInt(String::length));
         asOwner("UPDATE %1$s SET %2$s = replace(%2$s, '%3$s', '%3$s %4$s') WHERE %5$s"
                 .formatted(place[0], place[1], start, word, place[2].formatted(ref.record(), ref.part())));
         jdbc.update("UPDATE search_entry SET version = '' WHERE source = 'file' AND record = ?", ref.record());
