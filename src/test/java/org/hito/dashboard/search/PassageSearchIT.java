@@ -94,13 +94,13 @@ class PassageSearchIT {
         index.update();
     }
 
-    /** A shared summary has its project's word. The demonstration has put no request to a council; {@code RequestsTest} searches one. */
+    /** The demonstration has put no request to a council; {@code RequestsTest} searches one. */
     @Test
     void everyRoleFindsExactlyTheWordsThatItCanOpen() throws Exception {
         assertThat(index.sources(_ -> true))
                 .extracting(PassageSource::name)
                 .filteredOn(it -> !STORED.containsKey(it))
-                .containsExactly("project-summary", "request-document");
+                .containsExactly("request-document");
         List<String> words = new ArrayList<>();
         for (String source : new TreeSet<>(STORED.keySet())) {
             List<Ref> records = jdbc.query(
@@ -168,20 +168,6 @@ class PassageSearchIT {
             }
         }
         return wrong;
-    }
-
-    @Test
-    void aCouncilFindsASharedProjectThatWasNeverSubmitted() throws IOException {
-        Map<String, Object> project = jdbc.queryForMap("""
-                SELECT p.id, p.name FROM project p JOIN project_sharing s ON s.project = p.id AND s.shared
-                WHERE p.id NOT IN (SELECT project FROM project_sheet) ORDER BY p.reference LIMIT 1
-                """);
-        String summary = "/projects/" + project.get("id") + "/summary";
-        String name = String.valueOf(project.get("name"));
-
-        assertThat(urls("chair", name)).contains(summary);
-        assertThat(shown("chair", summary)).contains(name);
-        assertThat(urls("advisor1", name)).doesNotContain(summary);
     }
 
     @Test
