@@ -297,6 +297,28 @@
       <w:spacing w:before="40" w:after="160"/>
     </w:pPr>
   </w:style>
+  <w:style w:type="paragraph" w:customStyle="1" w:styleId="FormCode">
+    <w:name w:val="Form Code"/>
+    <w:basedOn w:val="TableText"/>
+    <w:rPr><w:noProof/><w:color w:val="55595C"/><w:sz w:val="16"/><w:szCs w:val="16"/></w:rPr>
+  </w:style>
+  <w:style w:type="paragraph" w:customStyle="1" w:styleId="FormSmallText">
+    <w:name w:val="Form Small Text"/>
+    <w:basedOn w:val="TableText"/>
+    <w:rPr><w:sz w:val="16"/><w:szCs w:val="16"/></w:rPr>
+  </w:style>
+  <w:style w:type="paragraph" w:customStyle="1" w:styleId="FormSmallHeading">
+    <w:name w:val="Form Small Heading"/>
+    <w:basedOn w:val="TableHeading"/>
+    <w:rPr><w:sz w:val="16"/><w:szCs w:val="16"/></w:rPr>
+  </w:style>
+  <w:style w:type="paragraph" w:customStyle="1" w:styleId="LandscapeFooter">
+    <w:name w:val="Landscape Footer"/>
+    <w:basedOn w:val="Footer"/>
+    <w:pPr>
+      <w:tabs><w:tab w:val="clear" w:pos="10000"/><w:tab w:val="right" w:pos="14400"/></w:tabs>
+    </w:pPr>
+  </w:style>
   <w:style w:type="paragraph" w:customStyle="1" w:styleId="Separator">
     <w:name w:val="Separator"/>
     <w:basedOn w:val="Normal"/>
@@ -327,6 +349,26 @@
         <w:left w:w="108" w:type="dxa"/>
         <w:bottom w:w="0" w:type="dxa"/>
         <w:right w:w="108" w:type="dxa"/>
+      </w:tblCellMar>
+    </w:tblPr>
+  </w:style>
+  <w:style w:type="table" w:customStyle="1" w:styleId="FormTable">
+    <w:name w:val="Form Table"/>
+    <w:basedOn w:val="TableNormal"/>
+    <w:tblPr>
+      <w:tblBorders>
+        <w:top w:val="single" w:sz="4" w:space="0" w:color="C9C8C2"/>
+        <w:left w:val="single" w:sz="4" w:space="0" w:color="C9C8C2"/>
+        <w:bottom w:val="single" w:sz="4" w:space="0" w:color="C9C8C2"/>
+        <w:right w:val="single" w:sz="4" w:space="0" w:color="C9C8C2"/>
+        <w:insideH w:val="single" w:sz="4" w:space="0" w:color="C9C8C2"/>
+        <w:insideV w:val="single" w:sz="4" w:space="0" w:color="C9C8C2"/>
+      </w:tblBorders>
+      <w:tblCellMar>
+        <w:top w:w="20" w:type="dxa"/>
+        <w:left w:w="70" w:type="dxa"/>
+        <w:bottom w:w="20" w:type="dxa"/>
+        <w:right w:w="70" w:type="dxa"/>
       </w:tblCellMar>
     </w:tblPr>
   </w:style>

@@ -83,6 +83,18 @@ public sealed interface Block {
     /** @param label empty if the text explains itself */
     record Detail(String label, String text) {}
 
+    /** Questions with a cell for each answer. Only a Word file shows them, on landscape pages. */
+    record Questions(List<Question> items) implements Block {}
+
+    /**
+     * @param code empty if the answer cannot be written in the file
+     * @param lines how much room the answer gets at least
+     */
+    record Question(String code, String label, String hint, String answer, int lines) {}
+
+    /** Rows to change and add to, with their codes in the first column. It is shown like {@link Questions}. */
+    record AnswerList(List<Column> columns, List<List<String>> rows) implements Block {}
+
     record Picture(Drawing drawing) implements Block {}
 
     /** Links to the headings of levels 1 and 2 that follow it. It has no page numbers. */

@@ -55,6 +55,12 @@ final class WordBody {
         } else if (block instanceof Block.Table table) {
             separateFromTable();
             WordTable.write(body, table, WordStyles.colour(document));
+        } else if (block instanceof Block.Questions questions) {
+            separateFromTable();
+            WordForm.write(body, questions);
+        } else if (block instanceof Block.AnswerList list) {
+            separateFromTable();
+            WordForm.write(body, list, WordStyles.colour(document));
         } else if (block instanceof Block.Picture picture) {
             writePicture(picture.drawing());
         } else if (block instanceof Block.Contents list) {

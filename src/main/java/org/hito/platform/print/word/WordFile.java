@@ -42,7 +42,7 @@ public final class WordFile {
             setCompatibilityMode(file);
             new WordTitle(file, document).write();
             new WordBody(file, document).write();
-            WordPage.endDocument(file, document.footer());
+            WordPage.endDocument(file, document);
             ByteArrayOutputStream bytes = new ByteArrayOutputStream();
             file.write(bytes);
             return withFixedTimes(bytes.toByteArray());

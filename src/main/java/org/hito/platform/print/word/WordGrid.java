@@ -24,14 +24,16 @@ final class WordGrid {
 
     /** @param shares the relative widths of the columns */
     WordGrid(CTBody body, WordStyle style, List<Integer> shares, boolean hasHeaderRow) {
+        this(body, style, shares, hasHeaderRow, WordPage.TEXT_WIDTH);
+    }
+
+    WordGrid(CTBody body, WordStyle style, List<Integer> shares, boolean hasHeaderRow, int tableWidth) {
         double total = shares.stream().mapToInt(Integer::intValue).sum();
-        widths = shares.stream()
-                .map(share -> WordPage.TEXT_WIDTH * share / total)
-                .toList();
+        widths = shares.stream().map(share -> tableWidth * share / total).toList();
         table = body.addNewTbl();
         CTTblPr properties = table.addNewTblPr();
         properties.addNewTblStyle().setVal(style.id());
-        setLength(properties.addNewTblW(), WordPage.TEXT_WIDTH);
+        setLength(properties.addNewTblW(), tableWidth);
         properties.addNewTblLayout().setType(STTblLayoutType.FIXED);
         // a bit mask: 0x0600 turns banding off, and 0x0020 applies the style's first row
         properties.addNewTblLook().setVal(new byte[] {0x06, (byte) (hasHeaderRow ? 0x20 : 0)});

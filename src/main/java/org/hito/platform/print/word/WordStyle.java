@@ -20,6 +20,7 @@ enum WordStyle {
     TOC_1("TOC1"),
     TOC_2("TOC2"),
     FOOTER("Footer"),
+    LANDSCAPE_FOOTER("LandscapeFooter"),
     COVER_OWNER("CoverOwner"),
     COVER_KIND("CoverKind"),
     COVER_FACT("CoverFact"),
@@ -32,10 +33,14 @@ enum WordStyle {
     TABLE_NUMBER_HEADING("TableNumberHeading"),
     TABLE_DETAIL("TableDetail"),
     TABLE_BLANK_DETAIL("TableBlankDetail"),
+    FORM_CODE("FormCode"),
+    FORM_SMALL_TEXT("FormSmallText"),
+    FORM_SMALL_HEADING("FormSmallHeading"),
     SEPARATOR("Separator"),
     STRONG("Strong"),
     FIGURE_UNIT("FigureUnit"),
     DATA_TABLE("DataTable"),
+    FORM_TABLE("FormTable"),
     FIGURE_TABLE("FigureTable"),
     COVER_TABLE("CoverTable");
 
