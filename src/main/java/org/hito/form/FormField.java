@@ -171,6 +171,32 @@ public record FormField(
         return answers.at("/" + path.replace('.', '/'));
     }
 
+    /** Its answer in a row of the list that it belongs to. */
+    public JsonNode valueInRow(FormField list, JsonNode row) {
+        return row.at(path.substring(list.path().length()).replace('.', '/'));
+    }
+
+    /** A group without a key, which holds these fields. */
+    public static FormField group(List<FormField> fields) {
+        FieldValidation none = new FieldValidation(false, null, null, null, null, null, 0, null);
+        return new FormField(
+                FieldType.GROUP,
+                "",
+                "",
+                "",
+                "",
+                "",
+                List.of(),
+                none,
+                Optional.empty(),
+                false,
+                Optional.empty(),
+                null,
+                null,
+                fields,
+                Map.of());
+    }
+
     /** The same field as a drop-down list of these options. */
     FormField asSelect(List<FormOption> offered) {
         return new FormField(

@@ -114,8 +114,13 @@ public final class FormSchema {
     /** A copy of the answers without those of the fields that they hide. */
     public ObjectNode withoutHidden(ObjectNode answers, ObjectNode initial) {
         ObjectNode shown = answers.deepCopy();
-        FieldVisibility.dropHidden(fields(), shown, initial);
+        dropHidden(shown, initial);
         return shown;
+    }
+
+    /** The same, in these answers themselves. */
+    public void dropHidden(ObjectNode answers, ObjectNode initial) {
+        FieldVisibility.dropHidden(fields(), answers, initial);
     }
 
     /** Returns a copy with the title, labels, help and texts translated where a translation exists. */

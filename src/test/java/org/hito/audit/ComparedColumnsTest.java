@@ -212,7 +212,7 @@ public class ComparedColumnsTest {
             import_item | the list of the records that an import stored
             council_session_projection | what a projector shows
             council_sealed_vote | secret ballots while their vote is open
-            inbox_draft inbox_start_draft inbox_step_draft | drafts of forms
+            inbox_draft inbox_start_draft inbox_step_draft creation_word_* | drafts of forms
             inbox_audience inbox_former_audience | assignees and planned dates of tasks
             inbox_notice* inbox_saved_filter notification_* | notifications and personal preferences
             integration_* | webhooks

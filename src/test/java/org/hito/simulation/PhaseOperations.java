@@ -8,13 +8,18 @@ import static org.hito.simulation.Operation.post;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.hito.creation.questionnaire.Consultant;
 import org.hito.initiative.Phase;
+import org.springframework.mock.web.MockMultipartFile;
 import tools.jackson.databind.JsonNode;
 
 /** How a team divides the steps of a phase, and drafts them in any order. */
 final class PhaseOperations {
 
     static final String STEP = "/initiatives/{initiative}/steps/{step}";
+
+    private static final String PHASE = "/initiatives/{initiative}/phases/{initiative/phase}";
+    private static final String WORD_IMPORTS = PHASE + "/word-imports";
 
     static final Operation DRAFT = onStep(patch(STEP + "/draft"))
             .with(PhaseOperations::draft)
@@ -23,6 +28,9 @@ final class PhaseOperations {
 
     static final List<Operation> STEPS = List.of(
             DRAFT,
+            onStep(post(WORD_IMPORTS))
+                    .with(PhaseOperations::filledQuestionnaire)
+                    .then(post(WORD_IMPORTS + "/{last/id}/confirm")),
             assign().weight(2).essential(),
             assign().then(post(STEP + "/unassign")),
             assign().then(post(STEP + "/remind")));
@@ -77,6 +85,29 @@ final class PhaseOperations {
                 + " con lo que dijeron las empresas, los gremios y las universidades de la región en la visita");
         attempt.variable("draft", draft);
         return Map.of("data", Map.of(chamber.pick(longTexts(form.path("schema")).toList()), draft));
+    }
+
+    /** A consultant answers one long question. */
+    private static Object filledQuestionnaire(Attempt attempt) {
+        Chamber chamber = attempt.chamber;
+        String director = attempt.fill("{initiative/director}");
+        JsonNode schema = chamber.client
+                .get(director, attempt.fill(STEP + "/form"))
+                .body()
+                .path("schema");
+        String key = chamber.pick(longTexts(schema).toList());
+        String label = schema.findParents("key").stream()
+                .filter(is("/key", key))
+                .map(it -> text(it, "/label"))
+                .findFirst()
+                .orElseThrow(NoCandidate::new);
+        Consultant consultant =
+                new Consultant(chamber.client.download(director, attempt.fill(PHASE + "/questions.docx")));
+        consultant.answer(
+                chamber.pick(consultant.codesOf(label)),
+                chamber.unique(
+                        "Respuesta de la consultora con lo que dijeron las empresas, los gremios y las universidades de la región"));
+        return new MockMultipartFile("file", "respuestas.docx", null, consultant.save());
     }
 
     /** The keys of the text areas that are always shown, outside lists. */

@@ -5,6 +5,7 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import org.hito.creation.check.Figures;
@@ -78,6 +79,19 @@ public record PhaseView(
                         LinkedHashMap::new,
                         Collectors.toList()))
                 .values();
+    }
+
+    /** Whether the reader can write or correct one of its steps. */
+    public boolean takesFile() {
+        return rows.stream()
+                .anyMatch(it -> it.found().permissionToDraft().isGranted()
+                        || (it.state() == StepState.DONE
+                                && milestone.status().open()
+                                && it.found().initiative().isActive()));
+    }
+
+    public String questionsUpload() {
+        return Objects.toString(questions, "").replace("questions.docx", "word-imports");
     }
 
     public Phase phase() {

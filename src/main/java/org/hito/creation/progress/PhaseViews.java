@@ -14,6 +14,7 @@ import org.hito.initiative.Initiative;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.Phase;
 import org.hito.platform.community.CommunityCalendar;
+import org.hito.platform.problem.NotFound;
 import org.hito.workflow.task.routing.ReleaseClaimedTask;
 import org.hito.workflow.task.routing.ReleaseClaimedTask.Offer;
 import org.springframework.context.MessageSource;
@@ -50,6 +51,14 @@ public class PhaseViews {
         this.calendar = calendar;
         this.messages = messages;
         this.release = release;
+    }
+
+    /** The phase that a path names. */
+    public static Phase phase(String name) {
+        return Stream.of(Phase.values())
+                .filter(it -> it.name().equals(name))
+                .findFirst()
+                .orElseThrow(() -> new NotFound("problem.phase.unknown"));
     }
 
     /** The phase that leads the overview. Empty unless the initiative is in creation. */

@@ -1,6 +1,8 @@
 package org.hito.creation.progress;
 
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
@@ -103,22 +105,34 @@ public class TeamSteps implements SubjectLoader<TeamStep> {
         if (!StrategyRevision.FORMS.contains(form) || !initiative.hasApprovedStrategy()) {
             return Optional.empty();
         }
-        return revisions
+        return Optional.ofNullable(inRevision(initiative).get(form));
+    }
+
+    /** The steps of the open revision, by form. */
+    public Map<String, TeamStep> inRevision(Initiative initiative) {
+        Map<String, TeamStep> steps = new HashMap<>();
+        revisions
                 .open(initiative.id())
-                .flatMap(revision -> revisionSteps.of(revision).stream()
-                        .filter(it -> it.form().equals(form))
-                        .findFirst()
-                        .map(it -> new PhaseStep(
-                                it, PhaseStep.Kind.REQUIRED, false, StepState.NOT_STARTED, List.of(), null))
-                        .map(it -> new TeamStep(
-                                initiative,
-                                Phase.STRATEGY,
-                                it,
-                                title(it),
-                                revisionSteps.writers(initiative.id()),
-                                currentUser.person(),
-                                null,
-                                revision)));
+                .filter(_ -> initiative.hasApprovedStrategy())
+                .ifPresent(revision -> {
+                    Set<UUID> writers = revisionSteps.writers(initiative.id());
+                    for (PlannedTask planned : revisionSteps.of(revision)) {
+                        PhaseStep step = new PhaseStep(
+                                planned, PhaseStep.Kind.REQUIRED, false, StepState.NOT_STARTED, List.of(), null);
+                        steps.put(
+                                planned.form(),
+                                new TeamStep(
+                                        initiative,
+                                        Phase.STRATEGY,
+                                        step,
+                                        title(step),
+                                        writers,
+                                        currentUser.person(),
+                                        null,
+                                        revision));
+                    }
+                });
+        return steps;
     }
 
     private Optional<TeamStep> inPhases(Initiative initiative, String name) {
@@ -153,7 +167,7 @@ public class TeamSteps implements SubjectLoader<TeamStep> {
     }
 
     /** Reads the step under the lock of its draft. */
-    TeamStep lock(String id, String name) {
+    public TeamStep lock(String id, String name) {
         TeamStep found = get(id, name);
         locks.lockStep(found.initiative().id(), found.step().form());
         if (found.revision() != null) {

@@ -1,19 +1,19 @@
 package org.hito.creation.questionnaire;
 
 import java.util.Set;
-import org.hito.form.FormField;
 import org.hito.form.FormSchema;
+import org.hito.workflow.draft.Draft;
+import org.hito.workflow.draft.PageState;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * A step's form with what the team has written in it.
+ * A step's form as its page shows it.
  *
- * @param drafted the top-level keys whose answers are only in a draft
  * @param finished whether the step is done or waived, so that no more answers are expected
  */
-record AnsweredForm(FormSchema schema, ObjectNode answers, Set<String> drafted, boolean finished) {
+record AnsweredForm(FormSchema schema, ObjectNode answers, Set<String> carriedRows, boolean finished) {
 
-    boolean isDraft(FormField field) {
-        return drafted.contains(field.path().split("\\.", -1)[0]);
+    static AnsweredForm of(FormSchema schema, Draft draft, boolean finished) {
+        return new AnsweredForm(schema, draft.shown(), PageState.opening(draft).origins(), finished);
     }
 }

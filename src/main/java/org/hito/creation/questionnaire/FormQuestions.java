@@ -2,42 +2,46 @@ package org.hito.creation.questionnaire;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.hito.command.FormVersion;
 import org.hito.form.FieldType;
 import org.hito.form.FormDocuments;
 import org.hito.form.FormField;
-import org.hito.form.FormValue;
-import org.hito.form.FormValues;
 import org.hito.form.Markdown;
 import org.hito.platform.print.Block;
 
-/** Lays out the questions of one form, each with its answer or with room to write one. */
+/** Lays out the questions of one form, each with a code and a cell for its answer. */
 final class FormQuestions {
 
     private static final int SECTION_LEVEL = 2;
     private static final int LOWEST_LEVEL = 3;
+    private static final int LINES_FOR_PROSE = 4;
 
+    private final int stepNumber;
     private final AnsweredForm form;
     private final QuestionnaireTexts texts;
     private final QuestionHints hints;
-    private final Map<String, FormValue> answers;
+    private final AnswerCells cells;
     private final List<Block> blocks = new ArrayList<>();
+    private final List<QuestionnaireExport.Question> questions = new ArrayList<>();
+    private final List<QuestionnaireExport.Table> lists = new ArrayList<>();
 
-    FormQuestions(AnsweredForm form, FormDocuments files, QuestionnaireTexts texts) {
+    FormQuestions(int stepNumber, AnsweredForm form, FormDocuments files, QuestionnaireTexts texts) {
+        this.stepNumber = stepNumber;
         this.form = form;
         this.texts = texts;
         this.hints = new QuestionHints(form.schema(), texts);
-        this.answers = FormValue.flatten(
-                        FormValues.of(form.schema(), form.answers(), files, texts.messages(), texts.language()))
-                .filter(it -> !it.empty())
-                .collect(Collectors.toMap(FormValue::path, it -> it, (first, second) -> first));
+        this.cells = new AnswerCells(form.schema(), files, texts);
         form.schema().fields().forEach(it -> add(it, SECTION_LEVEL));
     }
 
     List<Block> blocks() {
         return List.copyOf(blocks);
+    }
+
+    QuestionnaireExport.Step exported(String formId, String title) {
+        return new QuestionnaireExport.Step(formId, title, form.answers(), form.carriedRows(), questions, lists);
     }
 
     private void add(FormField field, int level) {
@@ -48,7 +52,8 @@ final class FormQuestions {
             case SEPARATOR -> {}
             case TEXT -> blocks.add(new Block.Paragraph(Block.Style.NOTE, Markdown.plain(field.text())));
             case GROUP -> addGroup(field, level);
-            default -> addQuestion(field, level);
+            case LIST -> addList(field, level);
+            default -> addQuestion(field);
         }
     }
 
@@ -68,8 +73,9 @@ final class FormQuestions {
     }
 
     private boolean isAnswered(FormField field) {
-        return answers.containsKey(field.path())
-                || (field.type() == FieldType.GROUP && field.children().stream().anyMatch(this::isAnswered));
+        return field.type() == FieldType.GROUP
+                ? field.children().stream().anyMatch(this::isAnswered)
+                : field.hasKey() && !FormVersion.isEmpty(field.valueIn(form.answers()));
     }
 
     private void addGroup(FormField group, int level) {
@@ -87,27 +93,40 @@ final class FormQuestions {
         boolean hasHeading = !group.label().isBlank() && !repeatsItsQuestion;
         if (hasHeading) {
             addHeading(level, group.label(), hint);
-        } else {
+        } else if (!hint.isEmpty()) {
             blocks.add(new Block.Paragraph(Block.Style.NOTE, hint));
         }
         group.children().stream().skip(introduction.size()).forEach(it -> add(it, hasHeading ? level + 1 : level));
     }
 
-    private void addQuestion(FormField field, int level) {
-        FormValue answer = answers.get(field.path());
-        List<String> notes = new ArrayList<>(List.of(hints.of(field)));
-        if (field.type() == FieldType.LIST) {
-            notes.addAll(hints.ofColumns(field));
+    private void addList(FormField list, int level) {
+        String note = Stream.concat(Stream.of(hints.of(list)), hints.ofColumns(list).stream())
+                .collect(Collectors.joining("\n"));
+        addHeading(level, texts.label(list), note.strip());
+        ListTable table = new ListTable(nextCode(), list, list.valueIn(form.answers()), cells);
+        lists.add(table.exported());
+        blocks.add(table.block(form.finished()));
+    }
+
+    /** Consecutive questions share a table. */
+    private void addQuestion(FormField field) {
+        String answer = cells.withBoxes(field, field.valueIn(form.answers()));
+        String code = field.readonly() || field.type() == FieldType.FILES ? "" : nextCode();
+        if (!code.isEmpty()) {
+            questions.add(new QuestionnaireExport.Question(code, texts.exported(field), answer));
         }
-        if (answer != null && form.isDraft(field)) {
-            notes.add(texts.of("phase.questions.draft"));
+        List<Block.Question> items = new ArrayList<>();
+        if (!blocks.isEmpty() && blocks.getLast() instanceof Block.Questions earlier) {
+            items.addAll(earlier.items());
+            blocks.removeLast();
         }
-        addHeading(level, texts.label(field), String.join("\n", notes).strip());
-        if (field.type() == FieldType.LIST) {
-            blocks.add(ListTable.of(field, answer, form.finished(), texts));
-        } else {
-            AnswerSpace.of(field, answer, texts).ifPresent(blocks::add);
-        }
+        int lines = field.type() == FieldType.TEXTAREA && !form.finished() ? LINES_FOR_PROSE : 1;
+        items.add(new Block.Question(code, texts.label(field), hints.of(field), answer, lines));
+        blocks.add(new Block.Questions(items));
+    }
+
+    private String nextCode() {
+        return stepNumber + "." + (questions.size() + lists.size() + 1);
     }
 
     private void addHeading(int level, String text, String note) {

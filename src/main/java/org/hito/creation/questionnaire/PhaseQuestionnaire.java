@@ -6,13 +6,17 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import java.util.UUID;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.hito.creation.progress.PhaseStep;
 import org.hito.creation.progress.PhaseViews;
 import org.hito.creation.progress.StepRow;
+import org.hito.creation.progress.TeamStep;
 import org.hito.creation.progress.TeamSteps;
+import org.hito.creation.revision.StrategyRevision;
 import org.hito.document.Documents;
 import org.hito.form.FormDocument;
 import org.hito.form.FormDocuments;
@@ -22,6 +26,7 @@ import org.hito.platform.community.CommunityProfile;
 import org.hito.platform.i18n.DateFormatter;
 import org.hito.platform.print.Block;
 import org.hito.platform.print.PrintDocument;
+import org.hito.platform.print.word.WordContent;
 import org.hito.workflow.task.answer.FormEntry;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
@@ -34,6 +39,7 @@ public class PhaseQuestionnaire {
     private final PhaseViews views;
     private final TeamSteps steps;
     private final PhaseAnswers answers;
+    private final QuestionnaireExports exports;
     private final Documents documents;
     private final CommunityProfile community;
     private final DateFormatter dates;
@@ -44,6 +50,7 @@ public class PhaseQuestionnaire {
             PhaseViews views,
             TeamSteps steps,
             PhaseAnswers answers,
+            QuestionnaireExports exports,
             Documents documents,
             CommunityProfile community,
             DateFormatter dates,
@@ -52,6 +59,7 @@ public class PhaseQuestionnaire {
         this.views = views;
         this.steps = steps;
         this.answers = answers;
+        this.exports = exports;
         this.documents = documents;
         this.community = community;
         this.dates = dates;
@@ -59,62 +67,73 @@ public class PhaseQuestionnaire {
         this.clock = clock;
     }
 
-    /** The caller checks that the user is in the initiative's team. */
+    /** Stores what the document says, as the base for the file that comes back. The caller checks that the user is in the team. */
     public PrintDocument of(Initiative initiative, Phase phase) {
         QuestionnaireTexts texts = new QuestionnaireTexts(messages, LocaleContextHolder.getLocale());
         List<StepRow> rows = views.rows(initiative, phase).stream()
                 .filter(it -> it.step().kind() != PhaseStep.Kind.PROCEDURAL)
                 .toList();
-        List<AnsweredForm> forms = answers.of(
-                initiative.id(), phase, rows.stream().map(StepRow::found).toList());
+        Map<String, TeamStep> revised = phase == Phase.STRATEGY ? steps.inRevision(initiative) : Map.of();
+        List<TeamStep> found = rows.stream()
+                .map(it -> revised.getOrDefault(it.step().form(), it.found()))
+                .toList();
+        List<AnsweredForm> forms = answers.of(initiative.id(), phase, found);
         FormDocuments files = files(initiative.id(), forms);
         Instant now = clock.instant();
         List<Block> blocks = new ArrayList<>(List.of(
-                new Block.Paragraph(Block.Style.LABEL, texts.of("phase.questions.not-read")),
-                new Block.Paragraph(Block.Style.BODY, texts.of("phase.questions.introduction", dates.day(now))),
-                overview(rows, texts)));
+                new Block.Bullets(
+                        texts.of("phase.questions.instructions").lines().toList()),
+                new Block.Paragraph(Block.Style.NOTE, texts.of("phase.questions.introduction", dates.day(now)))));
+        List<QuestionnaireExport.Step> exported = new ArrayList<>();
         for (int i = 0; i < rows.size(); i++) {
-            blocks.addAll(opening(rows.get(i), i + 1, texts));
-            blocks.addAll(new FormQuestions(forms.get(i), files, texts).blocks());
+            TeamStep step = found.get(i);
+            String heading = (i + 1) + ". " + step.title();
+            blocks.add(new Block.Heading(1, step.step().form(), heading, state(rows.get(i), step, texts), false));
+            blocks.add(new Block.Paragraph(Block.Style.BODY, steps.purpose(step)));
+            if (step.step().personal()) {
+                blocks.add(new Block.Paragraph(Block.Style.NOTE, texts.of("phase.questions.personal")));
+            } else {
+                FormQuestions questions = new FormQuestions(i + 1, forms.get(i), files, texts);
+                blocks.addAll(questions.blocks());
+                exported.add(questions.exported(step.step().form(), heading));
+            }
         }
         String title = texts.of("phase.questions.title", phase.numeral());
+        String subtitle = initiative.name() + " · " + texts.of("Phase." + phase) + " · ";
+        String footer = initiative.name() + " · " + title + " · ";
+        SortedSet<String> lines = Stream.concat(
+                        Stream.of(title, subtitle, footer), blocks.stream().flatMap(PhaseQuestionnaire::fixedTexts))
+                .flatMap(it -> WordContent.comparable(it).lines())
+                .collect(Collectors.toCollection(TreeSet::new));
+        String code = exports.add(initiative.id(), new QuestionnaireExport(phase, exported, lines));
         return new PrintDocument(
                 title,
-                initiative.name() + " · " + texts.of("Phase." + phase),
+                subtitle + code,
                 null,
                 blocks,
-                initiative.name() + " · " + title,
+                footer + code,
                 community.onPaper().hex(),
                 texts.language(),
                 now);
     }
 
-    private static Block overview(List<StepRow> rows, QuestionnaireTexts texts) {
-        return new Block.Table(
-                List.of(
-                        new Block.Column(texts.of("phase.questions.step"), 55, false),
-                        new Block.Column(texts.of("phase.questions.state"), 45, false)),
-                IntStream.range(0, rows.size())
-                        .mapToObj(i ->
-                                new Block.Row(List.of(title(rows.get(i), i + 1), state(rows.get(i), texts)), List.of()))
-                        .toList());
+    private static Stream<String> fixedTexts(Block block) {
+        return switch (block) {
+            case Block.Heading heading -> Stream.of(heading.text().replace('\n', ' '), heading.note());
+            case Block.Paragraph paragraph -> Stream.of(paragraph.text());
+            case Block.Bullets bullets -> bullets.items().stream();
+            case Block.Questions questions ->
+                questions.items().stream()
+                        .flatMap(it -> Stream.of(
+                                it.code(), it.label(), it.hint(), it.code().isEmpty() ? it.answer() : ""));
+            default -> Stream.empty();
+        };
     }
 
-    private List<Block> opening(StepRow row, int number, QuestionnaireTexts texts) {
-        List<Block> blocks = new ArrayList<>();
-        blocks.add(new Block.Heading(1, row.step().form(), title(row, number), state(row, texts), true));
-        blocks.add(new Block.Paragraph(Block.Style.BODY, steps.purpose(row.found())));
-        if (row.step().personal()) {
-            blocks.add(new Block.Paragraph(Block.Style.NOTE, texts.of("phase.questions.personal")));
+    private static String state(StepRow row, TeamStep step, QuestionnaireTexts texts) {
+        if (step.revision() instanceof StrategyRevision revision) {
+            return texts.of("revision.title", revision.number());
         }
-        return blocks;
-    }
-
-    private static String title(StepRow row, int number) {
-        return number + ". " + row.title();
-    }
-
-    private static String state(StepRow row, QuestionnaireTexts texts) {
         return texts.of(row.stateLabel()) + (row.note().isEmpty() ? "" : " · " + row.note());
     }
 

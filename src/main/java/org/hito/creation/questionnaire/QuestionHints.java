@@ -30,8 +30,9 @@ final class QuestionHints {
     List<String> ofColumns(FormField list) {
         List<String> lines = new ArrayList<>();
         for (FormField column : ListTable.columns(list)) {
-            List<String> choices = texts.choices(column);
-            boolean listed = !choices.isEmpty() && choices.size() <= AnswerSpace.MOST_CHOICES;
+            List<String> choices =
+                    texts.choices(column).stream().map(FormOption::label).toList();
+            boolean listed = !choices.isEmpty() && choices.size() <= AnswerCells.MOST_CHOICES;
             String hint = sentences(
                     of(column), listed ? texts.of("phase.questions.options", String.join(" · ", choices)) : "");
             if (!hint.isEmpty()) {

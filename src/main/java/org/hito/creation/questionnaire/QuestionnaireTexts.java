@@ -19,10 +19,14 @@ record QuestionnaireTexts(MessageSource messages, Locale language) {
         return field.optional() ? field.label() + " " + of("form.optional") : field.label();
     }
 
-    /** The labels of a question's choices. A checkbox is answered with yes or no. */
-    List<String> choices(FormField field) {
+    QuestionnaireExport.Field exported(FormField field) {
+        return new QuestionnaireExport.Field(field.path(), field.label(), choices(field));
+    }
+
+    /** A question's choices. A checkbox is answered with yes or no. */
+    List<FormOption> choices(FormField field) {
         return field.type() == FieldType.CHECKBOX
-                ? List.of(of("form.yes"), of("form.no"))
-                : field.options().stream().map(FormOption::label).toList();
+                ? List.of(new FormOption("true", of("form.yes")), new FormOption("false", of("form.no")))
+                : field.options();
     }
 }

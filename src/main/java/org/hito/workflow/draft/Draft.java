@@ -302,7 +302,7 @@ public final class Draft {
     }
 
     /** A copy of the answers, as a page would send them back. */
-    ObjectNode shown() {
+    public ObjectNode shown() {
         return ShownAnswers.of(schema, answers, initial);
     }
 

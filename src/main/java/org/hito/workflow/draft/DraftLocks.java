@@ -1,12 +1,13 @@
 package org.hito.workflow.draft;
 
+import java.util.Collection;
 import java.util.UUID;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
 /**
  * Lets the writers of one draft take turns, also before its row exists. A transaction takes this lock before any other, and
- * for at most one draft, so it cannot be part of a deadlock.
+ * for several drafts only through {@link #lockSteps}, so it cannot be part of a deadlock.
  */
 @Component
 public class DraftLocks {
@@ -27,6 +28,11 @@ public class DraftLocks {
     /** Locks the draft of an initiative's step, whether or not its task is open. */
     public void lockStep(UUID initiative, String form) {
         lock(initiative + "/" + form);
+    }
+
+    /** Locks the drafts of several steps, always in the same order. */
+    public void lockSteps(UUID initiative, Collection<String> forms) {
+        forms.stream().sorted().forEach(it -> lockStep(initiative, it));
     }
 
     /** For a step of an initiative, this is the lock of {@link #lockStep}. */

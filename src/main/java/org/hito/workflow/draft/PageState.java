@@ -78,7 +78,11 @@ public record PageState(
 
     /** The state of a page that nobody will send again, such as a comparison with a stored record. */
     public static PageState once(FormVersion base) {
-        return new PageState("", 0, base, Map.of(), Set.of());
+        return once(base, Set.of());
+    }
+
+    public static PageState once(FormVersion base, Set<String> origins) {
+        return new PageState("", 0, base, Map.of(), origins);
     }
 
     PageState withoutChoices() {

@@ -2,13 +2,10 @@ package org.hito.workflow.step;
 
 import java.sql.Timestamp;
 import java.time.Instant;
-import java.util.Collection;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.stream.Collectors;
 import org.hito.initiative.Team;
 import org.hito.platform.AsOfTime;
 import org.hito.platform.sql.Rows;
@@ -17,7 +14,6 @@ import org.hito.workflow.draft.StoredDraft;
 import org.hito.workflow.task.TaskWithdrawn;
 import org.hito.workflow.task.step.PlannedTask;
 import org.jspecify.annotations.Nullable;
-import org.springframework.jdbc.core.RowMapper;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
@@ -109,24 +105,6 @@ public class StepDraftTable {
                 .param("task", Objects.toString(task, ""))
                 .query(Rows.of(StoredDraft.class))
                 .optional();
-    }
-
-    /** Like {@link #find} for all steps of a process, by form. The caller checks who may read them. */
-    public Map<String, StoredDraft> findAll(UUID initiative, String partOf, Collection<String> tasks) {
-        RowMapper<StoredDraft> draft = Rows.of(StoredDraft.class);
-        return jdbc
-                .sql("""
-                        SELECT t.form, d.data, d.merge_state, d.saved_by, d.saved_at, false AS changes_only
-                        FROM inbox_task t JOIN inbox_draft d ON d.task = t.id WHERE t.id = ANY (?)
-                        UNION ALL SELECT form, data, merge_state, saved_by, saved_at, true
-                        FROM inbox_step_draft WHERE initiative = ? AND part_of = ?
-                        ORDER BY changes_only
-                        """)
-                .params(tasks.toArray(String[]::new), initiative, partOf)
-                .query((row, number) -> Map.entry(row.getString("form"), draft.mapRow(row, number)))
-                .list()
-                .stream()
-                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue, (ofTask, ofStep) -> ofTask));
     }
 
     void put(PlannedTask step, StoredDraft draft) {

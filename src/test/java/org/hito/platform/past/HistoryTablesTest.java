@@ -51,6 +51,8 @@ class HistoryTablesTest {
             "import_item",
             "inbox_audience",
             "idempotency_key",
+            "creation_word_export",
+            "creation_word_import",
             "inbox_draft",
             "inbox_former_audience",
             "inbox_notice",

@@ -112,7 +112,7 @@ class PhaseApi {
     @GetMapping("/phases/{phase}")
     @Operation(summary = "Read the steps of a phase and what its milestone needs; for the team and auditors")
     PhaseJson progress(@PathVariable String id, @PathVariable String phase) {
-        PhaseView view = views.of(steps.initiative(id), PhasePages.phase(phase));
+        PhaseView view = views.of(steps.initiative(id), PhaseViews.phase(phase));
         return new PhaseJson(
                 view.count().done(),
                 view.count().total(),

@@ -6,10 +6,8 @@ import org.hito.creation.progress.PhaseViews;
 import org.hito.creation.progress.TeamStep;
 import org.hito.creation.progress.TeamSteps;
 import org.hito.initiative.Initiative;
-import org.hito.initiative.Phase;
 import org.hito.initiative.page.InitiativeFrames;
 import org.hito.platform.past.TodayOnly;
-import org.hito.platform.problem.NotFound;
 import org.hito.workflow.task.page.TaskCorrections;
 import org.hito.workflow.teamwork.StepTodos;
 import org.springframework.beans.factory.ObjectProvider;
@@ -50,7 +48,7 @@ class PhasePages {
     @GetMapping("/phases/{phase}")
     String phase(@PathVariable String id, @PathVariable String phase, Model model) {
         Initiative initiative = steps.initiative(id);
-        model.addAttribute("phaseView", views.page(initiative, phase(phase)));
+        model.addAttribute("phaseView", views.page(initiative, PhaseViews.phase(phase)));
         model.addAttribute("initiative", frames.of(initiative));
         return "creation/phase";
     }
@@ -83,12 +81,5 @@ class PhasePages {
         }
         model.addAttribute("correction", correction.orElse(null));
         return view.readOnly(found, model);
-    }
-
-    static Phase phase(String name) {
-        return Stream.of(Phase.values())
-                .filter(it -> it.name().equals(name))
-                .findFirst()
-                .orElseThrow(() -> new NotFound("problem.phase.unknown"));
     }
 }

@@ -1,14 +1,13 @@
 package org.hito.creation.questionnaire.web;
 
 import java.util.Locale;
-import java.util.stream.Stream;
+import org.hito.creation.progress.PhaseViews;
 import org.hito.creation.progress.TeamSteps;
 import org.hito.creation.questionnaire.PhaseQuestionnaire;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.Phase;
 import org.hito.platform.download.GeneratedFile;
 import org.hito.platform.print.word.WordFile;
-import org.hito.platform.problem.NotFound;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.http.ResponseEntity;
@@ -30,10 +29,7 @@ class QuestionsDownload {
 
     ResponseEntity<byte[]> of(String id, String phaseName) {
         Initiative initiative = steps.initiativeOfTeam(id);
-        Phase phase = Stream.of(Phase.values())
-                .filter(it -> it.name().equals(phaseName))
-                .findFirst()
-                .orElseThrow(() -> new NotFound("problem.phase.unknown"));
+        Phase phase = PhaseViews.phase(phaseName);
         Locale language = LocaleContextHolder.getLocale();
         String name = messages.getMessage(
                 "phase.questions.file", new Object[] {initiative.reference(), phase.numeral()}, language);

@@ -75,6 +75,11 @@ public class StartDrafts {
         return find(form).isPresent();
     }
 
+    /** The draft, or else the record that it would edit. */
+    public Draft current(PreparedForm form) {
+        return find(form).map(Stored::draft).orElseGet(form::asDraft);
+    }
+
     Optional<Stored> find(PreparedForm form) {
         UUID person = currentUser.person();
         return jdbc.sql("""
@@ -151,7 +156,7 @@ public class StartDrafts {
 
     /** Like {@link #save}, for changes from another form's page. They are merged with the record if there is no draft. */
     @Transactional
-    Merged adopt(PreparedForm form, DraftInput input) {
+    public Merged adopt(PreparedForm form, DraftInput input) {
         lock(form);
         Optional<Stored> stored = find(form);
         Merged merged = input.mergeInto(stored.map(Stored::draft).orElseGet(form::asDraft), currentUser.person());

@@ -102,9 +102,7 @@ class OutdatedReviewsIT extends ReleaseTestBase {
 
         String review =
                 text.substring(text.lastIndexOf("\n2. Fiscal\n"), text.lastIndexOf("\n3. Valorar el entorno\n"));
-        assertThat(review)
-                .contains("Hecho", "Sus respuestas no aparecen aquí", "☐")
-                .doesNotContain("☒");
+        assertThat(review).contains("Hecho", "Sus respuestas no aparecen aquí").doesNotContain("☒", "☐");
     }
 
     @Test

@@ -1,0 +1,266 @@
+package org.hito.creation.questionnaire.wordimport;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.IdentityHashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.apache.commons.lang3.StringUtils;
+import org.hito.command.FormVersion;
+import org.hito.creation.questionnaire.QuestionnaireExport;
+import org.hito.creation.questionnaire.QuestionnaireExport.Table;
+import org.hito.creation.questionnaire.wordimport.ReturnedValues.Entry;
+import org.hito.form.FieldType;
+import org.hito.form.FormDataValidator;
+import org.hito.form.FormField;
+import org.hito.form.FormSchema;
+import org.hito.form.ListIds;
+import org.hito.form.RowIds;
+import org.hito.form.RowNames;
+import org.hito.form.RowRule;
+import org.hito.workflow.draft.Draft;
+import org.hito.workflow.paste.PastedCells;
+import org.hito.workflow.task.form.TaskForms.PreparedForm;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Applies a file's changes to the answers of its export, which gives what a page opened at that time would send. */
+final class ReturnedAnswers {
+
+    private final FormSchema schema;
+    private final ObjectNode initial;
+    private final QuestionnaireExport.Step exported;
+    private final ObjectNode current;
+    private final ReturnedValues values;
+    private final UnreadTexts unread;
+    private final ObjectNode base;
+    private final ObjectNode answers;
+    private final List<Entry> written = new ArrayList<>();
+
+    /** @param current the step's draft today */
+    ReturnedAnswers(
+            PreparedForm form,
+            Draft current,
+            QuestionnaireExport.Step exported,
+            PastedCells pasted,
+            UnreadTexts unread) {
+        this.schema = form.schema();
+        this.initial = form.initial();
+        this.exported = exported;
+        this.current = current.shown();
+        this.values = new ReturnedValues(pasted, unread);
+        this.unread = unread;
+        // The form may have changed since the export.
+        this.base = withCurrentIds(FormDataValidator.carriedOver(schema, RowIds.removedFrom(exported.answers())));
+        this.answers = base.deepCopy();
+    }
+
+    /** A row whose id the draft has lost, as when a program completed the step, is recognised by its content or name. */
+    private ObjectNode withCurrentIds(ObjectNode plain) {
+        ListIds exportedIds = ListIds.of(exported.answers());
+        Set<String> currentIds = new HashSet<>(current.findValuesAsString(RowIds.KEY));
+        ObjectNode known = exportedIds.applyTo(plain);
+        known.findParents(RowIds.KEY).stream()
+                .filter(it -> !currentIds.contains(RowIds.of(it)))
+                .forEach(it -> it.asObject().remove(RowIds.KEY));
+        return exportedIds.applyTo(RowNames.withIdsOf(current, schema, known));
+    }
+
+    Draft base() {
+        return Draft.of(schema, initial, base);
+    }
+
+    /** Call it once. */
+    Draft with(ReturnedFile.Step changes) {
+        List<Entry> entries = new ArrayList<>();
+        for (QuestionnaireExport.Question question : exported.questions()) {
+            String text = changes.answers().get(question.field().path());
+            if (text != null) {
+                String place = ReturnedFileReader.place(exported, question.code(), question.field());
+                entry("", question.field(), question.text(), text, answers, place)
+                        .ifPresent(entries::add);
+            }
+        }
+        write(FormField.group(schema.fields()), entries);
+        for (Table table : exported.lists()) {
+            Optional.ofNullable(changes.lists().get(table.list().path())).ifPresent(rows -> writeList(table, rows));
+        }
+        nameHiddenAnswers();
+        return Draft.of(schema, initial, answers);
+    }
+
+    /** @param above the path of the row's list with a dot, or empty */
+    private Optional<Entry> entry(
+            String above,
+            QuestionnaireExport.Field printedField,
+            String printed,
+            String text,
+            ObjectNode row,
+            String place) {
+        FormField field = schema.field(printedField.path()).orElse(null);
+        if (field == null
+                || field.readonly()
+                || field.type() == FieldType.FILES
+                || field.type().isContainer()) {
+            unread.add(field == null ? UnreadReason.NOT_ASKED : UnreadReason.NOT_WRITABLE, place, text);
+            return Optional.empty();
+        }
+        return Optional.of(new Entry(
+                field, printedField, printed, text, holder(row, field.path().substring(above.length())), place));
+    }
+
+    /** The object that has the last key of this path. */
+    private static ObjectNode holder(ObjectNode root, String path) {
+        int dot = path.indexOf('.');
+        return dot < 0 ? root : holder(root.withObjectProperty(path.substring(0, dot)), path.substring(dot + 1));
+    }
+
+    /** Groups with their own key can repeat the keys of other fields, so each is read apart. */
+    private void write(FormField root, List<Entry> entries) {
+        written.addAll(entries);
+        entries.stream()
+                .collect(Collectors.groupingBy(
+                        it -> it.field().path().replaceFirst("\\.?[^.]*$", ""),
+                        LinkedHashMap::new,
+                        Collectors.toList()))
+                .forEach((parent, level) -> values.write(schema.field(parent).orElse(root), level));
+    }
+
+    private void writeList(Table table, List<ReturnedFile.Row> returned) {
+        String place = ReturnedFileReader.place(exported, table.code(), table.list());
+        FormField list = schema.field(table.list().path())
+                .filter(it -> it.type() == FieldType.LIST)
+                .orElse(null);
+        if (list == null) {
+            returned.stream()
+                    .filter(it -> !it.cells().isEmpty())
+                    .forEach(it -> unread.add(UnreadReason.NOT_ASKED, place, text(it)));
+            return;
+        }
+        List<ObjectNode> before = RowIds.rows(list.valueIn(answers));
+        List<ObjectNode> rows = new ArrayList<>();
+        List<Entry> entries = new ArrayList<>();
+        for (ReturnedFile.Row line : list.hasOwnRows() ? returned : withEmptiedRows(table, returned)) {
+            Integer index = line.index();
+            boolean known = index != null && index < before.size();
+            ObjectNode row = known ? before.get(Objects.requireNonNull(index)) : answers.objectNode();
+            if (list.hasOwnRows()
+                    ? rows.size() == RowRule.MAX_ROWS
+                    : !known || !isStillAt(list, Objects.requireNonNull(index))) {
+                if (!line.cells().isEmpty()) {
+                    unread.add(UnreadReason.NO_ROOM, place, text(line));
+                }
+                continue;
+            }
+            rows.add(row);
+            for (QuestionnaireExport.Field column : table.columns()) {
+                Optional.ofNullable(line.cells().get(column.path()))
+                        .flatMap(text -> entry(
+                                list.path() + ".",
+                                column,
+                                "",
+                                text,
+                                row,
+                                place + " › " + rowName(table, line, rows.size()) + " › " + column.label()))
+                        .ifPresent(entries::add);
+            }
+        }
+        write(list, entries);
+        if (list.hasOwnRows()) {
+            identifyNewRows(list, rows, before);
+            holder(answers, list.path()).putArray(list.key()).addAll(rows);
+        }
+    }
+
+    /** A list of fixed length keeps a row that the file lacks, without its answers. */
+    private List<ReturnedFile.Row> withEmptiedRows(Table table, List<ReturnedFile.Row> returned) {
+        Map<String, String> emptied = table.columns().stream()
+                .filter(column -> schema.field(column.path())
+                        .filter(it -> !it.readonly()
+                                && it.type() != FieldType.FILES
+                                && !it.type().isContainer())
+                        .isPresent())
+                .collect(Collectors.toMap(QuestionnaireExport.Field::path, _ -> ""));
+        Stream<ReturnedFile.Row> missing = table.rows().stream()
+                .filter(row -> returned.stream().noneMatch(it -> Objects.equals(it.index(), row.index())))
+                .map(it -> new ReturnedFile.Row(it.index(), emptied));
+        return Stream.concat(returned.stream(), missing).toList();
+    }
+
+    /** Rows of fixed lists are known by position, and Hito may have put another gap or remark there. */
+    private boolean isStillAt(FormField list, int index) {
+        JsonNode today = list.valueIn(initial).path(index);
+        JsonNode then = list.valueIn(exported.answers()).path(index);
+        return FormField.flatten(list.children()).stream()
+                .filter(it -> it.readonly() && then.has(it.key()))
+                .allMatch(it -> FormVersion.isSame(then.path(it.key()), today.path(it.key())));
+    }
+
+    /** A new row's id follows from its name, so that a file that comes back twice does not add it twice. */
+    private void identifyNewRows(FormField list, List<ObjectNode> rows, List<ObjectNode> before) {
+        Set<String> taken = before.stream().map(RowIds::of).collect(Collectors.toCollection(HashSet::new));
+        List<ObjectNode> today = RowIds.rows(list.valueIn(current));
+        for (ObjectNode row : rows) {
+            if (RowIds.of(row).isEmpty()) {
+                String name = RowNames.field(list)
+                        .map(it -> RowNames.normalised(it, row.path(it.key())))
+                        .filter(it -> !it.isEmpty())
+                        .orElseGet(row::toString);
+                String id = today.stream()
+                        .filter(it -> !taken.contains(RowIds.of(it)) && PastedCells.isSameRow(list, it, row))
+                        .map(RowIds::of)
+                        .findFirst()
+                        .orElse(RowIds.from(list.path() + name));
+                while (!taken.add(id)) {
+                    id = RowIds.from(id);
+                }
+                row.put(RowIds.KEY, id);
+            }
+        }
+    }
+
+    /** The file shows every question, but the form asks some only after certain answers. */
+    private void nameHiddenAnswers() {
+        List<Entry> given = written.stream()
+                .filter(it -> !FormVersion.isEmpty(it.holder().path(it.field().key())))
+                .toList();
+        schema.dropHidden(answers, initial);
+        Set<JsonNode> remaining = Collections.newSetFromMap(new IdentityHashMap<>());
+        collect(answers, remaining);
+        given.stream()
+                .filter(it -> !remaining.contains(it.holder())
+                        || !it.holder().has(it.field().key()))
+                .forEach(it -> unread.add(UnreadReason.NOT_ASKED, it.place(), it.text()));
+    }
+
+    private static void collect(JsonNode node, Set<JsonNode> containers) {
+        if (node.isContainer()) {
+            containers.add(node);
+            node.forEach(it -> collect(it, containers));
+        }
+    }
+
+    private static String rowName(Table table, ReturnedFile.Row line, int number) {
+        int column = table.columns().stream()
+                .map(QuestionnaireExport.Field::path)
+                .toList()
+                .indexOf(table.name());
+        Integer index = line.index();
+        String exportedName = index == null || column < 0
+                ? ""
+                : table.rows().get(index).texts().get(column);
+        String name = line.cells().getOrDefault(table.name(), exportedName);
+        return name.isBlank() ? String.valueOf(number) : StringUtils.abbreviate(name, "…", 60);
+    }
+
+    static String text(ReturnedFile.Row row) {
+        return String.join(" | ", row.cells().values());
+    }
+}

@@ -1,0 +1,126 @@
+package org.hito.creation.questionnaire.wordimport;
+
+import java.util.ArrayList;
+import java.util.IdentityHashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.hito.creation.questionnaire.QuestionnaireExport;
+import org.hito.form.FieldType;
+import org.hito.form.FormField;
+import org.hito.form.FormOption;
+import org.hito.workflow.paste.PastedCells;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.BooleanNode;
+import tools.jackson.databind.node.ObjectNode;
+import tools.jackson.databind.node.StringNode;
+
+/** Converts the changed cells of a form's questions, or of a list's rows, to values. */
+final class ReturnedValues {
+
+    /**
+     * One changed cell.
+     *
+     * @param printed its text in the export, if it had boxes
+     * @param holder the answers or the row that receives its value
+     */
+    record Entry(
+            FormField field,
+            QuestionnaireExport.Field exported,
+            String printed,
+            String text,
+            ObjectNode holder,
+            String place) {}
+
+    private final PastedCells pasted;
+    private final UnreadTexts unread;
+
+    ReturnedValues(PastedCells pasted, UnreadTexts unread) {
+        this.pasted = pasted;
+        this.unread = unread;
+    }
+
+    /**
+     * A text that is not understood leaves the value as it was.
+     *
+     * @param parent the list or group whose fields the entries have, all on one level
+     */
+    void write(FormField parent, List<Entry> entries) {
+        Map<ObjectNode, Map<FormField, String>> rows = new IdentityHashMap<>();
+        List<ObjectNode> holders = new ArrayList<>();
+        Map<Entry, MarkedChoices> marks = new IdentityHashMap<>();
+        for (Entry entry : entries) {
+            MarkedChoices marked = marks(entry);
+            marks.put(entry, marked);
+            if (rows.putIfAbsent(entry.holder(), new LinkedHashMap<>()) == null) {
+                holders.add(entry.holder());
+            }
+            Objects.requireNonNull(rows.get(entry.holder())).put(entry.field(), String.join("\n", marked.words()));
+        }
+        Map<ObjectNode, PastedCells.Read> read = new IdentityHashMap<>();
+        List<PastedCells.Read> results =
+                pasted.read(parent, holders.stream().map(rows::get).toList());
+        holders.forEach(it -> read.put(it, results.get(read.size())));
+        entries.forEach(
+                it -> write(it, Objects.requireNonNull(marks.get(it)), Objects.requireNonNull(read.get(it.holder()))));
+        // An amount can name the currency of its row.
+        read.forEach((holder, row) -> row.values().forEachEntry((key, value) -> {
+            if (entries.stream()
+                    .noneMatch(it -> it.holder() == holder && it.field().key().equals(key))) {
+                holder.set(key, value);
+            }
+        }));
+    }
+
+    private static MarkedChoices marks(Entry entry) {
+        List<FormOption> choices = entry.exported().choices();
+        if (choices.isEmpty()) {
+            return new MarkedChoices(List.of(), List.of(entry.text()));
+        }
+        boolean several = entry.field().type().isMultipleChoice();
+        boolean splits = several
+                && !entry.printed().contains("☐")
+                && choices.stream().noneMatch(it -> it.label().contains(";"));
+        return MarkedChoices.read(
+                splits ? entry.text().replace(';', '\n') : entry.text(), entry.printed(), choices, several);
+    }
+
+    private void write(Entry entry, MarkedChoices marks, PastedCells.Read read) {
+        FormField field = entry.field();
+        JsonNode typed = read.values().path(field.key());
+        String notTaken = read.notTaken().get(field);
+        if (notTaken != null) {
+            unread.add(UnreadReason.NOT_UNDERSTOOD, entry.place(), notTaken);
+        }
+        List<JsonNode> values = new ArrayList<>();
+        marks.chosen().forEach(it -> values.add(valueOf(field, it)));
+        (typed.isArray() ? typed.valueStream() : Stream.of(typed))
+                .filter(it -> !it.isMissingNode() && !values.contains(it))
+                .forEach(values::add);
+        if (values.size() > 1
+                && !field.type().isMultipleChoice()
+                && marks.chosen().size() == 1) {
+            // Words replace a tick that was already there.
+            values.removeIf(it -> it.equals(entry.holder().path(field.key())));
+        }
+        if (values.isEmpty()) {
+            if (notTaken == null) {
+                entry.holder().remove(field.key());
+            }
+        } else if (field.type().isMultipleChoice()) {
+            entry.holder().putArray(field.key()).addAll(values);
+        } else if (values.size() == 1 && !field.isUnknownChoice(values.getFirst())) {
+            entry.holder().set(field.key(), values.getFirst());
+        } else {
+            unread.add(UnreadReason.NOT_UNDERSTOOD, entry.place(), entry.text());
+        }
+    }
+
+    private static JsonNode valueOf(FormField field, String choice) {
+        return field.type() == FieldType.CHECKBOX
+                ? BooleanNode.valueOf(Boolean.parseBoolean(choice))
+                : StringNode.valueOf(choice);
+    }
+}
