@@ -1,6 +1,5 @@
 package org.hito.statement.web;
 
-import java.util.List;
 import java.util.UUID;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.InitiativeAccess;
@@ -47,7 +46,7 @@ class FunderListPages {
     private String list(@Nullable UUID initiative, @Nullable String after, Model model) {
         PageOf<Funders.Named> page = funders.page(initiative, after);
         model.addAttribute("page", page);
-        model.addAttribute("totals", List.of(totals.table(page.items(), initiative)));
+        model.addAttribute("totals", totals.table(page.items(), initiative));
         return "statement/funders";
     }
 }
