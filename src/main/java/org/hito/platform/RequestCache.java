@@ -24,16 +24,18 @@ public final class RequestCache {
     private static final String READING = RequestCache.class.getName() + ".reading";
 
     private static final String WRITING = RequestCache.class.getName() + ".writing";
+    private static final String SEPARATE = RequestCache.class.getName() + ".separate";
     private static final String CACHED = RequestCache.class.getName() + ".cached.";
 
     private RequestCache() {}
 
     /** Empties the cache, so that a request that reads in batches does not keep them all. */
     public static void clear() {
-        RequestAttributes page = readOnlyRequest();
+        RequestAttributes page = cachingRequest();
         if (page != null) {
+            String prefix = prefix(page);
             Stream.of(page.getAttributeNames(RequestAttributes.SCOPE_REQUEST))
-                    .filter(it -> it.startsWith(CACHED))
+                    .filter(it -> it.startsWith(prefix))
                     .forEach(it -> page.removeAttribute(it, RequestAttributes.SCOPE_REQUEST));
         }
     }
@@ -60,17 +62,35 @@ public final class RequestCache {
         }
     }
 
+    /**
+     * Gives this work a cache of its own, which starts empty and which the page never sees. The work may write derived data,
+     * but must not change what it reads.
+     */
+    public static <T> T separately(Supplier<T> work) {
+        RequestAttributes request = readOnlyRequest();
+        if (request == null) {
+            return work.get();
+        }
+        request.setAttribute(SEPARATE, true, RequestAttributes.SCOPE_REQUEST);
+        try {
+            return suspended(work);
+        } finally {
+            clear();
+            request.removeAttribute(SEPARATE, RequestAttributes.SCOPE_REQUEST);
+        }
+    }
+
     /** @param of the cache key, which identifies the caller and the query; equal keys get the same result */
     @SuppressWarnings("unchecked")
     public static <T> T read(Record of, Supplier<T> source) {
-        RequestAttributes page = readOnlyRequest();
+        RequestAttributes page = cachingRequest();
         if (page == null) {
             return source.get();
         }
-        Object known = page.getAttribute(name(of), RequestAttributes.SCOPE_REQUEST);
+        Object known = page.getAttribute(name(page, of), RequestAttributes.SCOPE_REQUEST);
         if (known == null) {
             known = unmodifiable(source.get());
-            page.setAttribute(name(of), known, RequestAttributes.SCOPE_REQUEST);
+            page.setAttribute(name(page, of), known, RequestAttributes.SCOPE_REQUEST);
         }
         return (T) known;
     }
@@ -84,22 +104,23 @@ public final class RequestCache {
     @SuppressWarnings("unchecked")
     public static <K, T> List<T> all(
             Collection<K> ids, Function<K, Record> of, Function<T, K> id, Function<Collection<K>, List<T>> source) {
-        RequestAttributes page = readOnlyRequest();
+        RequestAttributes page = cachingRequest();
         if (page == null) {
             return source.apply(ids);
         }
         List<T> all = new ArrayList<>();
         List<K> unknown = new ArrayList<>();
         for (K one : ids) {
-            if (page.getAttribute(name(of.apply(one)), RequestAttributes.SCOPE_REQUEST) instanceof Optional<?> known) {
+            if (page.getAttribute(name(page, of.apply(one)), RequestAttributes.SCOPE_REQUEST)
+                    instanceof Optional<?> known) {
                 known.ifPresent(it -> all.add((T) it));
             } else {
                 unknown.add(one);
             }
         }
         List<T> read = unknown.isEmpty() ? List.of() : source.apply(unknown);
-        read.forEach(it ->
-                page.setAttribute(name(of.apply(id.apply(it))), Optional.of(it), RequestAttributes.SCOPE_REQUEST));
+        read.forEach(it -> page.setAttribute(
+                name(page, of.apply(id.apply(it))), Optional.of(it), RequestAttributes.SCOPE_REQUEST));
         all.addAll(read);
         return all;
     }
@@ -114,13 +135,27 @@ public final class RequestCache {
         return answer instanceof Map<?, ?> map ? Collections.unmodifiableMap(map) : answer;
     }
 
-    private static String name(Record of) {
-        return CACHED + of.getClass().getName() + of + "@" + AsOfTime.read();
+    private static String name(RequestAttributes page, Record of) {
+        return prefix(page) + of.getClass().getName() + of + "@" + AsOfTime.read();
+    }
+
+    private static String prefix(RequestAttributes page) {
+        return isSeparate(page) ? SEPARATE + "." : CACHED;
+    }
+
+    private static boolean isSeparate(RequestAttributes request) {
+        return request instanceof ServletRequestAttributes servlet
+                && servlet.getRequest().getAttribute(SEPARATE) != null;
+    }
+
+    private static @Nullable RequestAttributes cachingRequest() {
+        RequestAttributes request = RequestContextHolder.getRequestAttributes();
+        return request != null && isSeparate(request) ? request : readOnlyRequest();
     }
 
     /** Whether the cache is active, so that prefetching saves later queries. */
     public static boolean isOn() {
-        return readOnlyRequest() != null;
+        return cachingRequest() != null;
     }
 
     /** Returns the current request if it is read-only, otherwise null. */

@@ -44,6 +44,17 @@ class RequestCacheTest {
         assertThatExceptionOfType(UnsupportedOperationException.class).isThrownBy(() -> map.remove("one"));
     }
 
+    @Test
+    void separateWorkNeitherSeesNorChangesThePagesCache() {
+        asked("GET");
+        names("a");
+
+        assertThat(RequestCache.separately(() -> List.of(names("a"), names("a"), names("b"))))
+                .containsExactly(2, 2, 3);
+        assertThat(List.of(names("a"), names("b"))).containsExactly(1, 4);
+        assertThat(RequestCache.separately(() -> names("a"))).isEqualTo(5);
+    }
+
     private int names(String of) {
         return RequestCache.read(new Names(of), readings::incrementAndGet);
     }

@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
+import org.hito.platform.RequestCache;
 import org.hito.platform.problem.NotFound;
 import org.hito.platform.sql.Rows;
 import org.hito.platform.sql.StoredEnum;
@@ -148,8 +149,11 @@ public class MinutesTable {
     }
 
     public Optional<Minutes> find(UUID id) {
-        return all(List.of(id)).stream().findFirst();
+        return RequestCache.read(
+                new MinutesOf(id), () -> all(List.of(id)).stream().findFirst());
     }
+
+    private record MinutesOf(UUID id) {}
 
     /** Returns the original minutes of a written vote, not their corrections. */
     public Optional<Minutes> ofRound(UUID round) {

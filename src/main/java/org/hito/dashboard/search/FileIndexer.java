@@ -47,10 +47,6 @@ public class FileIndexer {
     /** Returns whether to go on. */
     private boolean add(DocumentView file) {
         texts.extract(file);
-        return isRunning() && index.update(file.initiative(), Kind.FILE::equals, FileIndexer::isRunning);
-    }
-
-    private static boolean isRunning() {
-        return !Thread.currentThread().isInterrupted();
+        return PassageIndex.isRunning() && index.update(file.initiative(), Kind.FILE::equals);
     }
 }

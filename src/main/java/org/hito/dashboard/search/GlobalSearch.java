@@ -104,27 +104,27 @@ public class GlobalSearch {
      * @param limit the most results in a group
      */
     public Results find(String text, SearchFilter only, int limit) {
-        PassageSearch.IndexState index = passages.prepare();
+        PassageSearch.State state = passages.prepare();
         Results exact = inAnyLegalForm(text, only, limit);
-        List<Group> groups = withPassages(exact, text, only, limit, index);
+        List<Group> groups = withPassages(exact, text, only, limit, state);
         String corrected = groups.isEmpty()
-                ? correct(new SearchTypoCorrector(SearchTerms.of(text)), only, index)
+                ? correct(new SearchTypoCorrector(SearchTerms.of(text)), only, state)
                         .orElse(null)
                 : null;
         if (corrected != null) {
-            groups = withPassages(asTyped(corrected, only, limit), corrected, only, limit, index);
+            groups = withPassages(asTyped(corrected, only, limit), corrected, only, limit, state);
         }
         corrected = groups.isEmpty() ? null : corrected;
         return new Results(
                 exact.found(),
-                withNearMatches(groups, Objects.requireNonNullElse(corrected, text), only, limit, index),
+                withNearMatches(groups, Objects.requireNonNullElse(corrected, text), only, limit, state),
                 corrected,
-                index.percent());
+                state.percent());
     }
 
     /** Adds near matches to a search of several words that has few passages. */
     private List<Group> withNearMatches(
-            List<Group> groups, String text, SearchFilter only, int limit, PassageSearch.IndexState index) {
+            List<Group> groups, String text, SearchFilter only, int limit, PassageSearch.State state) {
         SearchTerms terms = SearchTerms.of(text);
         NearMatches near = NearMatches.of(terms);
         List<SearchHit> exact =
@@ -138,14 +138,12 @@ public class GlobalSearch {
         SearchFilter anyType = new SearchFilter("", only.initiative());
         Stream<SearchHit> names = exact.stream().allMatch(it -> it.snippet() != null)
                 ? Stream.concat(Stream.of(new SearchTerms(near.words()).text()), near.shorterSearches())
-                        .flatMap(it -> Stream.concat(
-                                hits(nameSearch.find(it, NEAR_NAMES)).filter(anyType::includes),
-                                records.find(it, anyType, NEAR_NAMES).stream()))
+                        .flatMap(it -> namesAndTitles(names(it, anyType, NEAR_NAMES), it, anyType, NEAR_NAMES))
                         .distinct()
                         .limit(NEAR_NAMES)
                         .map(it -> it.as(NearMatches.TYPE))
                 : Stream.empty();
-        List<SearchHit> hits = Stream.concat(names, passages.near(terms, !exact.isEmpty(), only, limit, index).stream())
+        List<SearchHit> hits = Stream.concat(names, passages.near(terms, !exact.isEmpty(), only, limit, state).stream())
                 .limit(limit)
                 .toList();
         return hits.isEmpty()
@@ -155,9 +153,9 @@ public class GlobalSearch {
     }
 
     private List<Group> withPassages(
-            Results names, String text, SearchFilter only, int limit, PassageSearch.IndexState index) {
+            Results names, String text, SearchFilter only, int limit, PassageSearch.State state) {
         List<Group> groups = new ArrayList<>(names.groups());
-        passages.find(SearchTerms.of(text), only, limit, index).stream()
+        passages.find(SearchTerms.of(text), only, limit, state).stream()
                 .collect(Collectors.groupingBy(SearchHit::type, LinkedHashMap::new, Collectors.toList()))
                 .forEach((type, hits) -> groups.add(new Group(type, hits)));
         return groups;
@@ -173,7 +171,7 @@ public class GlobalSearch {
 
     /** The correction comes only from texts that the user may read, so it reveals nothing about other records. */
     private Optional<String> correct(
-            SearchTypoCorrector searchTypoCorrector, SearchFilter only, PassageSearch.IndexState index) {
+            SearchTypoCorrector searchTypoCorrector, SearchFilter only, PassageSearch.State state) {
         if (!searchTypoCorrector.isCorrectable()) {
             return Optional.empty();
         }
@@ -185,18 +183,15 @@ public class GlobalSearch {
                         .flatMap(half -> hits(nameSearch.find(half, SAMPLES)))
                         .map(SearchHit::title)))
                 .or(() -> searchTypoCorrector.correct(
-                        passages.similarTexts(searchTypoCorrector, only, SAMPLE_PASSAGES, index)));
+                        passages.similarTexts(searchTypoCorrector, only, SAMPLE_PASSAGES, state)));
     }
 
     private Results asTyped(String text, SearchFilter only, int limit) {
         SearchTerms terms = SearchTerms.of(text);
-        NameSearch.Found found = FINDER_TYPES.stream().anyMatch(only::includes)
-                ? nameSearch.find(text, only.initiative() == null ? limit : NAMES_TO_FILTER)
-                : NameSearch.Found.NOTHING;
-        Map<String, List<SearchHit>> byType = Stream.of(
-                        hits(found), records.find(text, only, limit).stream(), tasks.find(terms), pages.find(terms))
-                .flatMap(Function.identity())
-                .filter(only::includes)
+        NameSearch.Found found = names(text, only, limit);
+        Map<String, List<SearchHit>> byType = Stream.concat(
+                        namesAndTitles(found, text, only, limit),
+                        Stream.concat(tasks.find(terms), pages.find(terms)).filter(only::includes))
                 .collect(Collectors.groupingBy(SearchHit::type));
         return new Results(
                 found,
@@ -207,6 +202,17 @@ public class GlobalSearch {
                         .toList(),
                 null,
                 null);
+    }
+
+    private NameSearch.Found names(String text, SearchFilter only, int limit) {
+        return FINDER_TYPES.stream().anyMatch(only::includes)
+                ? nameSearch.find(text, only.initiative() == null ? limit : NAMES_TO_FILTER)
+                : NameSearch.Found.NOTHING;
+    }
+
+    private Stream<SearchHit> namesAndTitles(NameSearch.Found names, String text, SearchFilter only, int limit) {
+        return Stream.concat(hits(names), records.find(text, only, limit).stream())
+                .filter(only::includes);
     }
 
     private Stream<SearchHit> hits(NameSearch.Found found) {

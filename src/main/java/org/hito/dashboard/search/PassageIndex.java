@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -23,7 +24,9 @@ import org.hito.audit.record.PassageSource;
 import org.hito.audit.record.PassageSource.Kind;
 import org.hito.audit.record.PassageSource.Ref;
 import org.hito.identity.erasure.DataErased;
+import org.hito.platform.RequestCache;
 import org.hito.platform.problem.Busy;
+import org.hito.platform.sql.Savepoints;
 import org.hito.platform.text.SearchPatterns;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -95,14 +98,19 @@ public class PassageIndex {
     private final SingletonSupplier<Map<String, PassageSource>> sources;
     private final JdbcClient jdbc;
     private final TransactionTemplate transaction;
+    private final Savepoints savepoints;
 
     PassageIndex(
-            ObjectProvider<PassageSource.Declaration> declarations, JdbcClient jdbc, TransactionTemplate transaction) {
+            ObjectProvider<PassageSource.Declaration> declarations,
+            JdbcClient jdbc,
+            TransactionTemplate transaction,
+            Savepoints savepoints) {
         this.sources = SingletonSupplier.of(() -> new TreeMap<>(declarations.stream()
                 .flatMap(it -> it.passageSources().stream())
                 .collect(Collectors.toMap(PassageSource::name, Function.identity()))));
         this.jdbc = jdbc;
         this.transaction = transaction;
+        this.savepoints = savepoints;
     }
 
     List<PassageSource> sources(Predicate<Kind> wanted) {
@@ -115,33 +123,72 @@ public class PassageIndex {
         return Objects.requireNonNull(sources.obtain().get(name), name);
     }
 
-    /** Indexes all changes. A search does so too, but only for a moment. */
+    /** Indexes all changes. Each record has its own transaction, so that a search never waits long for its turn. */
     @Scheduled(initialDelayString = "5s", fixedDelayString = "30s")
     public void update() {
-        update(Duration.ofDays(1));
-    }
-
-    /** Returns the streams that are still behind. Those that were indexed before come first. */
-    List<Behind> update(Duration atMost) {
-        long deadline = System.nanoTime() + atMost.toNanos();
-        BooleanSupplier inTime =
-                () -> System.nanoTime() < deadline && !Thread.currentThread().isInterrupted();
-        List<Behind> left = new ArrayList<>();
-        for (Behind stream : jdbc.sql(BEHIND).query(Behind.class).list()) {
-            if (inTime.getAsBoolean() && update(stream.owner(), _ -> true, inTime)) {
-                jdbc.sql(
-                                "INSERT INTO search_progress VALUES (?, ?) ON CONFLICT (stream) DO UPDATE SET seq = excluded.seq")
-                        .params(stream.name(), stream.seq())
-                        .update();
-            } else {
-                left.add(stream);
+        for (Behind stream : behind()) {
+            if (isRunning() && update(stream.owner(), _ -> true)) {
+                markIndexed(stream);
             }
         }
-        return left;
     }
 
-    /** Returns whether it finished. */
-    boolean update(UUID owner, Predicate<Kind> kinds, BooleanSupplier inTime) {
+    /** Indexes the changes of one initiative or body, and returns whether it finished. */
+    boolean update(UUID owner, Predicate<Kind> kinds) {
+        return update(owner, kinds, PassageIndex::isRunning, this::inTurn);
+    }
+
+    /**
+     * Indexes changes for a search, all in one turn. The time includes the wait for that turn. Returns the streams that are
+     * still behind.
+     */
+    List<Behind> catchUp(Duration atMost) {
+        long deadline = System.nanoTime() + atMost.toNanos();
+        BooleanSupplier inTime = () -> System.nanoTime() < deadline && isRunning();
+        List<Behind> streams = behind();
+        if (streams.isEmpty()) {
+            return streams;
+        }
+        List<Behind> finished = new ArrayList<>();
+        try {
+            inTurn(() -> finished.addAll(RequestCache.separately(() -> streams.stream()
+                    .filter(it -> inTime.getAsBoolean() && update(it.owner(), _ -> true, inTime, savepoints::execute))
+                    .toList())));
+        } catch (TransientDataAccessException | Busy _) {
+            return streams;
+        }
+        // After the commit, because an erasure locks the same rows in another order.
+        finished.forEach(this::markIndexed);
+        return streams.stream().filter(it -> !finished.contains(it)).toList();
+    }
+
+    static boolean isRunning() {
+        return !Thread.currentThread().isInterrupted();
+    }
+
+    /** Those that were indexed before come first. */
+    private List<Behind> behind() {
+        return jdbc.sql(BEHIND).query(Behind.class).list();
+    }
+
+    private void markIndexed(Behind stream) {
+        jdbc.sql("INSERT INTO search_progress VALUES (?, ?) ON CONFLICT (stream) DO UPDATE SET seq = excluded.seq")
+                .params(stream.name(), stream.seq())
+                .update();
+    }
+
+    /** Writers take turns, and read the record in their turn, so that the last one stores its newest text. */
+    private void inTurn(Runnable work) {
+        transaction.executeWithoutResult(_ -> {
+            jdbc.sql("SELECT pg_advisory_xact_lock(hashtext('search.index'))")
+                    .query()
+                    .singleRow();
+            work.run();
+        });
+    }
+
+    /** @param atomically runs the write of one record, so that its failure undoes nothing else */
+    private boolean update(UUID owner, Predicate<Kind> kinds, BooleanSupplier inTime, Consumer<Runnable> atomically) {
         List<PassageSource> chosen = sources(kinds);
         String records = chosen.stream()
                 .map(it -> "SELECT '%s' AS source, record, part, initiative, at, CAST(version AS text) FROM (%s) r"
@@ -161,8 +208,7 @@ public class PassageIndex {
                 return false;
             }
             try {
-                transaction.executeWithoutResult(
-                        _ -> write(owner, change, change.source().passages()));
+                atomically.accept(() -> write(owner, change, change.source().passages()));
             } catch (TransientDataAccessException | Busy _) {
                 return false;
             } catch (RuntimeException failure) {
@@ -171,17 +217,13 @@ public class PassageIndex {
                         change.source().name(),
                         change.ref().record(),
                         failure.getClass().getName());
-                transaction.executeWithoutResult(_ -> write(owner, change, _ -> Stream.empty()));
+                atomically.accept(() -> write(owner, change, _ -> Stream.empty()));
             }
         }
         return true;
     }
 
-    /** Writers take turns, and read the record in their turn, so that the last one stores its newest text. */
     private void write(UUID owner, Change change, Function<Ref, Stream<Passage>> passages) {
-        jdbc.sql("SELECT pg_advisory_xact_lock(hashtext('search.index'))")
-                .query()
-                .singleRow();
         Ref ref = change.ref();
         List<String> before = jdbc.sql("""
                 WITH old AS (DELETE FROM search_entry WHERE source = ? AND record = ? AND part = ? RETURNING words)

@@ -10,10 +10,10 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.hito.audit.record.Passage;
 import org.hito.audit.record.PassageSource;
@@ -24,12 +24,8 @@ import org.hito.audit.record.ReadRule;
 import org.hito.identity.People;
 import org.hito.initiative.Exclusion;
 import org.hito.initiative.UserAccessScope;
-import org.hito.platform.RequestCache;
 import org.hito.platform.community.CommunityCalendar;
-import org.hito.platform.problem.ProblemException;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
@@ -40,8 +36,6 @@ import org.springframework.stereotype.Component;
  */
 @Component
 class PassageSearch {
-
-    private static final Logger LOG = LoggerFactory.getLogger(PassageSearch.class);
 
     /** A page is usually full after these records. Only otherwise are the rest listed. */
     private static final int FIRST_RECORDS = 40;
@@ -69,13 +63,31 @@ class PassageSearch {
             Instant at,
             @Nullable String initiativeName) {}
 
-    private record Found(Candidate record, Text text, Passage passage, int rank) {}
+    private record Match(Candidate record, Text text, Passage passage) {
+
+        Found cut(SearchTerms terms) {
+            return new Found(this, Snippets.cut(passage.text(), terms));
+        }
+    }
+
+    private record Found(Match match, String snippet) {
+
+        /** The same sentence in several versions of one thing is one result. */
+        List<Object> identity() {
+            return List.of(match.text().subject(), snippet);
+        }
+    }
+
+    /** @param rank the position among the results of its record */
+    private record Ranked(Found found, int rank) {}
 
     /**
+     * The state of one search.
+     *
      * @param behind the initiatives and bodies whose entries may be out of date, and are left out
      * @param percent how much is indexed; null if that is everything
      */
-    record IndexState(List<UUID> behind, @Nullable Integer percent) {}
+    record State(List<UUID> behind, @Nullable Integer percent, PassageReader reader) {}
 
     private final PassageIndex index;
     private final RecordSearch records;
@@ -103,9 +115,8 @@ class PassageSearch {
     }
 
     /** Indexes recent changes first. Another person's upload of a moment ago is not counted, because it may be hidden from the user. */
-    IndexState prepare() {
-        List<PassageIndex.Behind> behind =
-                RequestCache.isOn() ? RequestCache.suspended(() -> index.update(wait)) : index.update(wait);
+    State prepare() {
+        List<PassageIndex.Behind> behind = index.catchUp(wait);
         int missing = behind.size()
                 + jdbc.sql("SELECT count(*) FROM " + FileIndexer.WAITING + " AND (uploaded_by = ? OR uploaded_at < ?)")
                         .params(
@@ -119,16 +130,16 @@ class PassageSearch {
                         .param(missing)
                         .query(Integer.class)
                         .single();
-        return new IndexState(behind.stream().map(PassageIndex.Behind::owner).toList(), percent);
+        return new State(behind.stream().map(PassageIndex.Behind::owner).toList(), percent, new PassageReader());
     }
 
     /** Passages that have the words as they are come before those that have them inside longer words. */
-    List<SearchHit> find(SearchTerms terms, SearchFilter filter, int limit, IndexState state) {
+    List<SearchHit> find(SearchTerms terms, SearchFilter filter, int limit, State state) {
         PassageQuery anywhere = PassageQuery.of(terms, jdbc);
         List<PassageQuery> queries = anywhere.wholeWordsFirst();
         return types(filter)
                 .flatMap(type -> find(type, queries, filter, limit, state).stream())
-                .map(it -> hit(it.record().source().kind().type(), it, terms))
+                .map(it -> hit(it.match().record().source().kind().type(), it))
                 .toList();
     }
 
@@ -137,7 +148,7 @@ class PassageSearch {
      *
      * @param exact whether some results have all words. Then a near match needs them all too
      */
-    List<SearchHit> near(SearchTerms terms, boolean exact, SearchFilter filter, int limit, IndexState state) {
+    List<SearchHit> near(SearchTerms terms, boolean exact, SearchFilter filter, int limit, State state) {
         NearMatches near = NearMatches.of(terms);
         SearchTerms words = new SearchTerms(near.words());
         int least = exact ? near.words().size() : Math.ceilDiv(near.words().size(), 2);
@@ -145,14 +156,15 @@ class PassageSearch {
         String entries = "(SELECT e.*, n.* FROM (%s) n JOIN search_entry e ON e.ctid = n.place WHERE n.score >= %d)"
                 .formatted(near.places(scope), Math.max(1, exact ? least : least - 1));
         Set<List<Object>> distinct = new HashSet<>();
-        List<Found> passages = Stream.of(RANKED_RECORDS * 2, Integer.MAX_VALUE)
+        List<Match> passages = Stream.of(RANKED_RECORDS * 2, Integer.MAX_VALUE)
                 .flatMap(rows ->
                         candidates(entries, "true", scope, index.sources(_ -> true), filter, rows, state).stream())
                 .distinct()
-                .flatMap(record -> read(record).stream().map(text -> Map.entry(record, text)))
+                .flatMap(record -> state.reader().read(record.source(), record.ref()).stream()
+                        .map(text -> Map.entry(record, text)))
                 .limit(RANKED_RECORDS)
                 .flatMap(read ->
-                        read.getValue().passages().stream().map(it -> new Found(read.getKey(), read.getValue(), it, 0)))
+                        read.getValue().passages().stream().map(it -> new Match(read.getKey(), read.getValue(), it)))
                 .toList();
         return near.rank(
                         passages,
@@ -161,31 +173,30 @@ class PassageSearch {
                         it -> it.text().title() + " "
                                 + Objects.toString(it.record().initiativeName(), ""))
                 .filter(it -> !terms.matches(it.passage().text()))
-                .filter(it -> distinct.add(
-                        List.of(it.text().subject(), Snippets.cut(it.passage().text(), words))))
+                .map(it -> it.cut(words))
+                .filter(it -> distinct.add(it.identity()))
                 .limit(limit)
-                .map(it -> hit(NearMatches.TYPE, it, words))
+                .map(it -> hit(NearMatches.TYPE, it))
                 .toList();
     }
 
     /** Readable passages that match except for a typo. */
-    Stream<String> similarTexts(SearchTypoCorrector corrector, SearchFilter filter, int limit, IndexState state) {
+    Stream<String> similarTexts(SearchTypoCorrector corrector, SearchFilter filter, int limit, State state) {
         List<PassageQuery> queries = List.of(PassageQuery.withTypo(corrector, jdbc));
         return types(filter)
                 .flatMap(type -> find(type, queries, filter, limit, state).stream())
-                .map(it -> it.passage().text());
+                .map(it -> it.match().passage().text());
     }
 
     static Stream<String> types(SearchFilter filter) {
         return Stream.of(Kind.values()).map(Kind::type).distinct().filter(filter::includes);
     }
 
-    private List<Found> find(
-            String type, List<PassageQuery> queries, SearchFilter filter, int limit, IndexState state) {
+    private List<Found> find(String type, List<PassageQuery> queries, SearchFilter filter, int limit, State state) {
         List<Found> page = new ArrayList<>();
         Set<List<Object>> distinct = new HashSet<>();
         for (PassageQuery query : queries) {
-            List<Found> found = new ArrayList<>();
+            List<Ranked> found = new ArrayList<>();
             int filled = page.size();
             Set<Candidate> tried = new HashSet<>();
             for (int rows : List.of(FIRST_RECORDS, Integer.MAX_VALUE)) {
@@ -194,47 +205,28 @@ class PassageSearch {
                 }
                 for (Candidate candidate : candidates(type, query, filter, rows, state)) {
                     if (filled < limit && tried.add(candidate)) {
-                        List<Found> own = matches(candidate, query, distinct, limit);
-                        found.addAll(own);
+                        List<Found> own = matches(candidate, query, state)
+                                .filter(it -> distinct.add(it.identity()))
+                                .limit(limit)
+                                .toList();
+                        IntStream.range(0, own.size()).forEach(it -> found.add(new Ranked(own.get(it), it)));
                         filled += Math.min(own.size(), SHARE_OF_PAGE);
                     }
                 }
             }
-            found.sort(Comparator.comparingInt(Found::rank));
-            page.addAll(found);
+            found.stream().sorted(Comparator.comparingInt(Ranked::rank)).forEach(it -> page.add(it.found()));
         }
         return page.stream().limit(limit).toList();
     }
 
-    /** @param distinct the subjects and snippets of the results so far */
-    private static List<Found> matches(Candidate candidate, PassageQuery query, Set<List<Object>> distinct, int limit) {
-        List<Found> found = new ArrayList<>();
-        read(candidate)
-                .ifPresent(text -> text.passages().stream()
-                        .filter(it -> query.matches(it.text())
-                                && distinct.add(List.of(text.subject(), Snippets.cut(it.text(), query.terms()))))
-                        .limit(limit)
-                        .forEach(it -> found.add(new Found(candidate, text, it, found.size()))));
-        return found;
+    private static Stream<Found> matches(Candidate candidate, PassageQuery query, State state) {
+        return state.reader().read(candidate.source(), candidate.ref()).stream()
+                .flatMap(text -> text.passages().stream()
+                        .filter(it -> query.matches(it.text()))
+                        .map(it -> new Match(candidate, text, it).cut(query.terms())));
     }
 
-    private static Optional<Text> read(Candidate candidate) {
-        try {
-            return candidate.source().readable().apply(candidate.ref());
-        } catch (ProblemException _) {
-            return Optional.empty();
-        } catch (RuntimeException failure) {
-            LOG.warn(
-                    "The search cannot read {} {}: {}",
-                    candidate.source().name(),
-                    candidate.ref().record(),
-                    failure.getClass().getName());
-            return Optional.empty();
-        }
-    }
-
-    private List<Candidate> candidates(
-            String type, PassageQuery query, SearchFilter filter, int rows, IndexState state) {
+    private List<Candidate> candidates(String type, PassageQuery query, SearchFilter filter, int rows, State state) {
         UserAccessScope scope = records.scope();
         String rest = query.onReading(scope);
         return candidates(
@@ -254,7 +246,7 @@ class PassageSearch {
             List<PassageSource> sources,
             SearchFilter filter,
             int rows,
-            IndexState state) {
+            State state) {
         String readable = sources.stream()
                 .map(it -> "WHEN '%s' THEN %s"
                         .formatted(it.name(), scope.condition(it.candidates(), ReadRule.AUDITORS, "")))
@@ -278,19 +270,20 @@ class PassageSearch {
         return sources.stream().map(PassageSource::name).toArray(String[]::new);
     }
 
-    private SearchHit hit(String type, Found found, SearchTerms terms) {
-        Candidate record = found.record();
+    private SearchHit hit(String type, Found found) {
+        Match match = found.match();
+        Candidate record = match.record();
         return new SearchHit(
                 type,
                 record.ref().record(),
-                found.text().title(),
-                found.text().path() + found.passage().place(),
+                match.text().title(),
+                match.text().path() + match.passage().place(),
                 record.ref().initiative(),
                 record.initiativeName(),
-                found.passage().label(),
+                match.passage().label(),
                 // A record that still changes has no one date.
                 record.source().kind() == Kind.ANSWER ? null : calendar.dayOf(record.at()),
                 null,
-                Snippets.cut(found.passage().text(), terms));
+                found.snippet());
     }
 }

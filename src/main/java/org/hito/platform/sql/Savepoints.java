@@ -22,4 +22,9 @@ public class Savepoints {
     public <T> T run(Supplier<T> step) {
         return Objects.requireNonNull(nested.execute(status -> step.get()));
     }
+
+    /** Like {@link #run}, for a step without a result. */
+    public void execute(Runnable step) {
+        nested.executeWithoutResult(_ -> step.run());
+    }
 }

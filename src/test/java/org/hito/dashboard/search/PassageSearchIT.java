@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -30,11 +31,13 @@ import org.hito.testing.AtDepth;
 import org.hito.testing.DemoTest;
 import org.hito.testing.Depth;
 import org.hito.testing.Pdfs;
+import org.hito.testing.Statements;
 import org.hito.testing.TestPostgres;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.jdbc.core.JdbcTemplate;
@@ -293,6 +296,54 @@ class PassageSearchIT {
 
         assertThat(before.findValuesAsString("snippet")).anyMatch(it -> it.contains("Almacenamiento con baterías"));
         assertThat(find("director", "baterías")).isEqualTo(before);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"auditor", "director", "chair", "council1"})
+    void aSearchThatRebuildsTheIndexRunsNoStatementThreeTimes(String user) throws Exception {
+        jdbc.execute("DELETE FROM search_entry; DELETE FROM search_progress");
+
+        List<Statements.Statement> statements =
+                Statements.of(() -> assertThat(shown(user, "/search?q=energia")).contains("<mark>"));
+
+        assertThat(statements).anyMatch(it -> it.sql().contains("INSERT INTO search_entry"));
+        assertThat(statements.stream()
+                        .filter(it -> !it.sql().contains("ACT_RE_DEPLOYMENT"))
+                        .collect(Collectors.groupingBy(it -> it, Collectors.counting()))
+                        .entrySet())
+                .filteredOn(it -> it.getValue() > 2)
+                .isEmpty();
+    }
+
+    @Test
+    void aRecordThatTheDatabaseRefusesStopsNoOtherDuringASearch() throws SQLException {
+        long entries = jdbc.queryForObject("SELECT count(*) FROM search_entry", Long.class);
+        jdbc.execute("DELETE FROM search_entry; DELETE FROM search_progress");
+        try (Connection superuser = TestPostgres.asSuperuser(database);
+                var statement = superuser.createStatement()) {
+            statement.execute(
+                    "ALTER TABLE search_entry ADD CONSTRAINT refused CHECK (source <> 'round' OR length(words) = 0)");
+            try {
+                assertThat(find("director", "laboratorio").findValuesAsString("type"))
+                        .contains("answer")
+                        .doesNotContain("matter");
+                assertThat(jdbc.queryForObject("SELECT count(*) FROM search_entry", Long.class))
+                        .isEqualTo(entries);
+            } finally {
+                statement.execute("ALTER TABLE search_entry DROP CONSTRAINT refused");
+                jdbc.execute("DELETE FROM search_entry; DELETE FROM search_progress");
+            }
+        }
+    }
+
+    @Test
+    void aSearchWithoutTimeIndexesNothingAndNamesWhatIsBehind() {
+        index.compareAll();
+
+        assertThat(index.catchUp(Duration.ZERO))
+                .extracting(it -> it.owner().toString())
+                .contains(energy());
+        assertThat(index.catchUp(Duration.ofMinutes(2))).isEmpty();
     }
 
     private String energy() {

@@ -1,5 +1,6 @@
 package org.hito.workflow.task.answer;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -57,13 +58,18 @@ public class AnswerPassages {
 
     /** A row with a text keeps its numbers, without which it would say little. */
     private static Stream<Passage> typed(String label, String place, List<FormValue> cells) {
-        boolean hasText = cells.stream().flatMap(AnswerPassages::typed).anyMatch(it -> !it.isBlank());
-        return Passage.of(
-                label,
-                place,
-                cells.stream()
-                        .flatMap(it -> hasText && it.kind() == FormValue.Kind.NUMBER ? Stream.of(it.text()) : typed(it))
-                        .toArray(String[]::new));
+        List<String> texts = new ArrayList<>();
+        boolean hasText = false;
+        for (FormValue cell : cells) {
+            if (cell.kind() == FormValue.Kind.NUMBER) {
+                texts.add(cell.text());
+            } else {
+                List<String> typed = typed(cell).toList();
+                hasText |= typed.stream().anyMatch(it -> !it.isBlank());
+                texts.addAll(typed);
+            }
+        }
+        return hasText ? Passage.of(label, place, texts.toArray(String[]::new)) : Stream.empty();
     }
 
     private static Stream<String> typed(FormValue value) {
