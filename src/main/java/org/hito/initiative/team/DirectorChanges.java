@@ -6,8 +6,10 @@ import java.time.LocalDate;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import org.hito.initiative.Initiative;
+import org.hito.platform.RequestCache;
 import org.hito.platform.sql.Rows;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -58,11 +60,16 @@ public class DirectorChanges {
     public List<DirectorChange> actingDirectorTerms(Collection<UUID> initiatives) {
         return initiatives.isEmpty()
                 ? List.of()
-                : jdbc.sql("SELECT * FROM initiative_direction WHERE initiative = ANY (?) AND kind = 'STAND_IN'")
-                        .param(initiatives.toArray(UUID[]::new))
-                        .query(ROW)
-                        .list();
+                : RequestCache.read(
+                        new ActingTermsOf(Set.copyOf(initiatives)),
+                        () -> jdbc.sql(
+                                        "SELECT * FROM initiative_direction WHERE initiative = ANY (?) AND kind = 'STAND_IN'")
+                                .param(initiatives.toArray(UUID[]::new))
+                                .query(ROW)
+                                .list());
     }
+
+    private record ActingTermsOf(Set<UUID> initiatives) {}
 
     /** The director for whom the person was acting in the initiative at that moment, if any. */
     public static Optional<UUID> actedFor(List<DirectorChange> standIns, UUID initiative, UUID person, Instant at) {
