@@ -1,73 +1,40 @@
 // Spreadsheet cells that are pasted into a list fill its rows from that cell on. The server reads them.
 import { press } from "./row-actions.js";
 
+const SPANS = new Set(["colspan", "rowspan"]);
+
 document.addEventListener("paste", (event) => {
   // A drop-down list or a checkbox has the focus without being the event's target.
-  const cell = event.target.closest?.(".hf-cell") ? event.target : document.activeElement;
-  if (!cell?.name || !panelOf(cell) || !isForServer(event.clipboardData, cell)) {
+  const cell = event.target.closest?.(".hf-cell, .hf-paste") ? event.target : document.activeElement;
+  const panel = cell?.name && cell.closest(".hf-cell, .hf-paste")?.closest(".hf-list-set").querySelector(".hf-paste");
+  if (!panel || !event.clipboardData) {
     return;
   }
-  event.preventDefault();
-  const text = wordTables(event.clipboardData) ?? event.clipboardData.getData("text/plain");
-  press(panelOf(cell).querySelector("[value^='import:']"), { cell, text });
+  const html = tablesOf(event.clipboardData);
+  // The box holds only plain text, so a table that needs its HTML is added at once.
+  if (panel.contains(cell) ? html && cell.matches("textarea") : isForServer(event.clipboardData, cell)) {
+    event.preventDefault();
+    press(panel.querySelector("[value^='import:']"), { cell, text: html ?? event.clipboardData.getData("text/plain") });
+  }
 });
 
-function panelOf(cell) {
-  return cell.closest(".hf-cell")?.closest(".hf-list-set").querySelector(".hf-paste");
-}
-
 /**
- * Word's plain text does not tell the lines of a cell from rows, so its HTML is read instead and such cells are quoted.
- * The text around the tables is kept, so that the server takes it or names it.
+ * The copied HTML, if its plain text would lose the table: merged cells shift the columns, and a cell's paragraphs look like rows.
+ * Its formatting is removed, because that can be many times the size of the text.
  */
-function wordTables(clipboard) {
-  const html = clipboard.getData("text/html");
-  const body = /<p[\s>]/i.test(html) ? new DOMParser().parseFromString(html, "text/html").body : null;
-  if (!body?.querySelector("table :is(p + p, p br)")) {
+function tablesOf(clipboard) {
+  const { body } = new DOMParser().parseFromString(clipboard.getData("text/html"), "text/html");
+  const cells = [...body.querySelectorAll("td, th")];
+  if (!cells.some((it) => it.rowSpan > 1 || it.colSpan > 1 || it.querySelector("p + p, div + div, li, br"))) {
     return undefined;
   }
-  const parts = [];
-  const outside = body.ownerDocument.createRange();
-  outside.selectNodeContents(body);
-  for (const table of body.querySelectorAll("table:not(table table)")) {
-    outside.setEndBefore(table);
-    parts.push(linesOf(outside.cloneContents()), table.caption ? linesOf(table.caption) : [], rowsOf(table));
-    outside.setStartAfter(table);
+  body.querySelectorAll("style, script, svg").forEach((it) => it.remove());
+  for (const element of body.querySelectorAll("*")) {
+    // With this style, Excel marks a span that is no merged cell.
+    const isNeeded = (name) => SPANS.has(name) || (name === "style" && element.getAttribute(name).includes("mso-ignore"));
+    element.getAttributeNames().forEach((name) => isNeeded(name) || element.removeAttribute(name));
   }
-  outside.setEnd(body, body.childNodes.length);
-  return [...parts.flat(), ...linesOf(outside.cloneContents())].join("\n");
-}
-
-/** The rows as tab-separated values. A merged cell has its text in the first place that it covers. */
-function rowsOf(table) {
-  const grid = [...table.rows].map(() => []);
-  [...table.rows].forEach((row, top) => {
-    let left = 0;
-    for (const cell of row.cells) {
-      while (grid[top][left] !== undefined) {
-        left++;
-      }
-      for (const covered of grid.slice(top, top + cell.rowSpan)) {
-        covered.length = Math.max(covered.length, left + cell.colSpan);
-        covered.fill("", left, left + cell.colSpan);
-      }
-      const text = linesOf(cell).join("\n");
-      grid[top][left] = text.includes("\n") ? `"${text.replaceAll('"', '""')}"` : text;
-    }
-  });
-  return grid.map((cells) => cells.join("\t"));
-}
-
-function linesOf(node) {
-  return textOf(node).split("\n").map((line) => line.replace(/\s+/g, " ").trim()).filter(Boolean);
-}
-
-function textOf(node) {
-  if (node.nodeType === Node.TEXT_NODE) {
-    return node.data.replace(/\s+/g, " ");
-  }
-  const text = node.matches?.("style, script, title") ? "" : [...node.childNodes].map(textOf).join("");
-  return node.matches?.("p, br, div, li, td, th, h1, h2, h3, h4, h5, h6") ? `\n${text}\n` : text;
+  return `<div>${body.innerHTML}</div>`;
 }
 
 /** Paragraphs and Word's bullets stay in a field for longer texts. A table's column goes down the rows. */

@@ -59,11 +59,20 @@ public record FormListView(
     /**
      * How a paste was read. The page sends it back with its user's corrections.
      *
+     * @param text what was pasted; empty for a file
+     * @param upload the id under which a file is kept; empty for a paste
      * @param cell the name of the cell into which it was pasted, or empty
      * @param ticked the keys of the checkboxes that were ticked in its new rows
      * @param carried the ids of the rows of earlier forms that were added with it
      */
-    public record Reading(PasteSource source, String cell, boolean replaces, Set<String> ticked, Set<String> carried) {}
+    public record Reading(
+            PasteSource source,
+            String text,
+            String upload,
+            String cell,
+            boolean replaces,
+            Set<String> ticked,
+            Set<String> carried) {}
 
     public @Nullable Verdict verdict(int row) {
         return verdicts.get(row);

@@ -445,12 +445,12 @@ class FormControlsIT {
         assertThat(row(3).locator("[type=date]")).hasValue("2025-03-04");
         assertThat(box).isEmpty();
 
-        Locator reading = use(list.getByText("Cambiar las columnas"));
+        Locator reading = use(list.getByText("Cambiar cómo se leyó"));
         if (!list.getByLabel("Notas").isVisible()) {
             reading.click();
         }
         use(list.getByLabel("Notas")).selectOption("finding");
-        use(list.getByLabel("La primera fila tiene los títulos")).check();
+        use(list.getByLabel("¿En qué fila están los encabezados?")).selectOption("1");
         use(list.getByLabel("Reemplazar los valores")).check();
         press(list, "Volver a leer");
         assertThat(cell(3, "¿Qué muestra?")).hasValue("Crece");

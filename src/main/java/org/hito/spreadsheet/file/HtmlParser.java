@@ -21,34 +21,42 @@ import org.unbescape.html.HtmlEscape;
 final class HtmlParser extends AbstractSimpleMarkupHandler {
 
     private static final Pattern WHITESPACE = Pattern.compile("\\s+");
+    private static final Pattern LINE_BREAKS = Pattern.compile("\\h{0,9}\\n[\\h\\n]*+");
     private static final Pattern SPAN = Pattern.compile("[1-9][0-9]{0,3}");
     private static final int LONGEST_ESCAPED = 10 * WorkbookBuilder.LONGEST_TEXT;
 
     private final GridBuilder grid;
     private final TokenLimitInputStream input;
     private final WorkbookBuilder book;
+    private final boolean readsOtherText;
     private final StringBuilder text = new StringBuilder();
 
     /** For each column, the first row that no cell covers yet. */
     private final int[] firstFreeRow = new int[GridBuilder.COLUMNS];
 
     private int row = -1;
+    private int lastCoveredRow = -1;
     private int column;
     private boolean inCell;
     private boolean inCode;
     private boolean foundCell;
 
-    private HtmlParser(GridBuilder grid, TokenLimitInputStream input, WorkbookBuilder book) {
+    private HtmlParser(GridBuilder grid, TokenLimitInputStream input, WorkbookBuilder book, boolean readsOtherText) {
+        this.readsOtherText = readsOtherText;
         this.input = input;
         this.book = book;
         this.grid = grid;
     }
 
-    /** Returns whether the page has a table. */
-    static boolean parse(byte[] html, Charset charset, GridBuilder grid, WorkbookBuilder book)
+    /**
+     * Returns whether the page has a table.
+     *
+     * @param readsOtherText whether each line of text around the tables becomes a row
+     */
+    static boolean parse(byte[] html, Charset charset, GridBuilder grid, WorkbookBuilder book, boolean readsOtherText)
             throws IOException, ParseException {
         TokenLimitInputStream input = new TokenLimitInputStream(new ByteArrayInputStream(html), book);
-        HtmlParser handler = new HtmlParser(grid, input, book);
+        HtmlParser handler = new HtmlParser(grid, input, book, readsOtherText);
         ParseConfiguration configuration = ParseConfiguration.htmlConfiguration();
         configuration.setElementBalancing(ParseConfiguration.ElementBalancing.NO_BALANCING);
         try {
@@ -60,6 +68,7 @@ final class HtmlParser extends AbstractSimpleMarkupHandler {
             throw e;
         }
         handler.closeCell();
+        handler.addOtherText();
         return handler.foundCell;
     }
 
@@ -69,14 +78,15 @@ final class HtmlParser extends AbstractSimpleMarkupHandler {
         switch (name.toLowerCase(Locale.ROOT)) {
             case "tr" -> {
                 closeCell();
+                addOtherText();
                 row++;
                 column = 0;
             }
             case "td", "th" -> openCell(attributes == null ? Map.of() : attributes);
-            case "br", "p", "div" -> text.append('\n');
+            case "br", "p", "div", "li", "caption", "h1", "h2", "h3", "h4", "h5", "h6" -> text.append('\n');
             // keeps a footnote number from becoming a digit of the value before it
             case "sup" -> text.append(" (");
-            case "script", "style" -> inCode = true;
+            case "script", "style", "title" -> inCode = true;
             default -> {}
         }
     }
@@ -91,16 +101,21 @@ final class HtmlParser extends AbstractSimpleMarkupHandler {
     @Override
     public void handleCloseElement(String name, int line, int col) {
         switch (name.toLowerCase(Locale.ROOT)) {
-            case "td", "th", "tr", "table" -> closeCell();
+            case "td", "th", "tr" -> closeCell();
+            case "table" -> {
+                closeCell();
+                // a selection may end within a merged cell, which must not reach into what follows
+                row = Math.max(row, lastCoveredRow);
+            }
             case "sup" -> text.append(')');
-            case "script", "style" -> inCode = false;
+            case "script", "style", "title" -> inCode = false;
             default -> {}
         }
     }
 
     @Override
     public void handleText(char[] buffer, int offset, int length, int line, int col) {
-        if (inCell && !inCode) {
+        if ((inCell || readsOtherText) && !inCode) {
             text.append(
                     WHITESPACE.matcher(CharBuffer.wrap(buffer, offset, length)).replaceAll(" "));
             if (text.length() > LONGEST_ESCAPED) {
@@ -118,7 +133,11 @@ final class HtmlParser extends AbstractSimpleMarkupHandler {
         int height = span(attributes, "rowspan");
         int width = Math.min(span(attributes, "colspan"), firstFreeRow.length - column);
         Arrays.fill(firstFreeRow, column, column + width, row + height);
-        grid.merge(row, column, height, width);
+        lastCoveredRow = Math.max(lastCoveredRow, row + height - 1);
+        // Excel marks the spans that only give a long text room to overflow
+        if (!attributes.getOrDefault("style", "").contains("mso-ignore")) {
+            grid.merge(row, column, height, width);
+        }
         text.setLength(0);
         inCell = true;
         foundCell = true;
@@ -126,9 +145,19 @@ final class HtmlParser extends AbstractSimpleMarkupHandler {
 
     private void closeCell() {
         if (inCell) {
-            grid.text(row, column, HtmlEscape.unescapeHtml(text.toString()));
+            grid.text(row, column, takeText());
             inCell = false;
         }
+    }
+
+    private void addOtherText() {
+        takeText().lines().filter(it -> readsOtherText && !it.isBlank()).forEach(it -> grid.text(++row, 0, it));
+    }
+
+    private String takeText() {
+        String unescaped = HtmlEscape.unescapeHtml(text.toString());
+        text.setLength(0);
+        return LINE_BREAKS.matcher(unescaped).replaceAll("\n");
     }
 
     private static int span(Map<String, String> attributes, String name) {

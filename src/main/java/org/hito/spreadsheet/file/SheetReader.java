@@ -3,6 +3,7 @@ package org.hito.spreadsheet.file;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -35,6 +36,7 @@ public class SheetReader {
     private static final Map<String, String> REASONS =
             Map.of(OfficeFileValidator.MACROS, MACROS, OfficeFileValidator.LOCKED, LOCKED);
     private static final Pattern MARKUP = Pattern.compile("\\s*+<([?!]|[a-zA-Z][a-zA-Z0-9]*+[\\s>])");
+    private static final Pattern HTML_CELL = Pattern.compile("(?i)<t[dh][\\s>]");
     private static final Pattern NOT_A_TABLE = Pattern.compile("MIME-Version:|\\s*+\\[?\\s*+\\{\\s*+\"");
     private static final Pattern WORKBOOK_NAME = Pattern.compile("(?i)\\.(xlsx?|ods)$");
     private static final Pattern TABLE_SYNTAX = Pattern.compile("[<\\r\\n]");
@@ -90,6 +92,23 @@ public class SheetReader {
         return book.build();
     }
 
+    /** Whether pasted text is the markup of a table, as browsers and office programs put it on the clipboard. */
+    public static boolean isHtml(String text) {
+        return MARKUP.matcher(text).lookingAt() && HTML_CELL.matcher(text).find();
+    }
+
+    /** Tables that were copied as HTML. The text around them was selected too, so each of its lines becomes a row. */
+    public Workbook pasteHtml(String html) {
+        WorkbookBuilder book = new WorkbookBuilder("");
+        try {
+            HtmlParser.parse(
+                    html.getBytes(StandardCharsets.UTF_8), StandardCharsets.UTF_8, book.sheet("", false), book, true);
+        } catch (IOException | ParseException damaged) {
+            throw new BadInput("problem.sheet-copied-table");
+        }
+        return book.build();
+    }
+
     private static void readText(String name, byte[] content, WorkbookBuilder book) throws IOException, ParseException {
         Charset charset = TextEncoding.of(new ByteArrayResource(content));
         String text = head(content, charset);
@@ -105,7 +124,7 @@ public class SheetReader {
         if (!MARKUP.matcher(text).lookingAt()) {
             CsvParser.stream(
                     text, TextEncoding.reader(new ByteArrayInputStream(content), charset), content.length, grid);
-        } else if (!HtmlParser.parse(content, charset, grid, book)) {
+        } else if (!HtmlParser.parse(content, charset, grid, book, false)) {
             throw book.rejected(UNSUPPORTED);
         }
     }

@@ -83,8 +83,8 @@ public record Answers(Map<String, String> values) {
                 .orElseThrow(() -> invalid(key, value, constants.stream().map(Enum::name)));
     }
 
-    @Nullable
-    Integer headingRow() {
+    /** Zero if the user says that there are no headings, and null if she has not said. */
+    public @Nullable Integer headingRow() {
         String value = values.getOrDefault(HEADING_ROW, "").strip();
         if (!value.matches("[0-9]{0,7}")) {
             throw new BadInput("problem.import-heading-row");

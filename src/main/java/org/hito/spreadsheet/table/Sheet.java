@@ -198,7 +198,7 @@ public record Sheet(
         }
 
         /** The number of values. A merged range counts once. */
-        long filled() {
+        public long filled() {
             return IntStream.range(0, width()).filter(this::hasOwnValue).count();
         }
 

@@ -16,6 +16,7 @@ import org.hito.spreadsheet.mapping.MappingSummary;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
+import org.springframework.transaction.annotation.Transactional;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Stores each user's latest upload for each importer and scope. Only that user can read it. */
@@ -39,32 +40,56 @@ public class UploadStore {
     }
 
     void add(Importer importer, Upload upload) {
+        add(importer.name(), upload.id(), upload.scope(), upload.files(), answersJson(upload), summaryJson(upload));
+    }
+
+    /**
+     * Keeps a file that is read without an {@link Importer}, in place of the user's last one for the same purpose.
+     *
+     * @return the id for {@link #kept}
+     */
+    @Transactional
+    public UUID keep(String purpose, UploadedFile file) {
+        UUID id = UUID.randomUUID();
+        add(purpose, id, null, List.of(file), json.writeValueAsString(Answers.NONE), null);
+        return id;
+    }
+
+    /** Empty if the file has expired, has been replaced or is another user's. */
+    public Optional<UploadedFile> kept(String purpose, UUID id) {
+        return jdbc.sql("""
+                        SELECT f.name, f.content FROM spreadsheet_upload u JOIN spreadsheet_upload_file f ON f.upload = u.id
+                        WHERE u.id = ? AND u.person = ? AND u.importer = ?
+                        """)
+                .params(id, currentUser.person(), purpose)
+                .query((row, n) -> new UploadedFile(row.getString("name"), row.getBytes("content")))
+                .optional();
+    }
+
+    private void add(
+            String importer,
+            UUID id,
+            @Nullable UUID scope,
+            List<UploadedFile> files,
+            String answers,
+            @Nullable String summary) {
         jdbc.sql(
                         "DELETE FROM spreadsheet_upload WHERE person = ? AND importer = ? AND scope IS NOT DISTINCT FROM CAST(? AS uuid)")
-                .params(currentUser.person(), importer.name())
-                .param(upload.scope())
+                .params(currentUser.person(), importer)
+                .param(scope)
                 .update();
         jdbc.sql(
                         "INSERT INTO spreadsheet_upload (id, person, importer, at, answers, summary, scope) VALUES (?, ?, ?, ?, ?, ?, ?)")
-                .params(
-                        upload.id(),
-                        currentUser.person(),
-                        importer.name(),
-                        Timestamp.from(clock.instant()),
-                        answersJson(upload),
-                        summaryJson(upload))
-                .param(upload.scope())
+                .params(id, currentUser.person(), importer, Timestamp.from(clock.instant()), answers)
+                .param(summary)
+                .param(scope)
                 .update();
-        List<UploadedFile> files = upload.files();
         jdbc.sql("INSERT INTO spreadsheet_upload_file (upload, position, name, content) VALUES :rows")
                 .param(
                         "rows",
                         IntStream.range(0, files.size())
                                 .mapToObj(it -> new Object[] {
-                                    upload.id(),
-                                    it,
-                                    files.get(it).name(),
-                                    files.get(it).content()
+                                    id, it, files.get(it).name(), files.get(it).content()
                                 })
                                 .toList())
                 .update();

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.regex.Pattern;
 import org.hito.command.FormVersion;
 import org.hito.form.CarriedList;
 import org.hito.form.FormField;
@@ -18,6 +19,8 @@ import org.hito.form.HtmlFormEncoder;
 import org.hito.form.PasteSource;
 import org.hito.platform.problem.BadInput;
 import org.hito.platform.problem.ProblemException;
+import org.hito.spreadsheet.file.SheetReader;
+import org.hito.spreadsheet.upload.UploadStore;
 import org.hito.spreadsheet.upload.UploadedFile;
 import org.hito.workflow.paste.PastedRows;
 import org.hito.workflow.prefill.EarlierAnswers;
@@ -43,14 +46,22 @@ public class ListAdditions {
 
     private static final String REPORT = ListAdditions.class.getName() + ".";
 
+    private static final Pattern UPLOAD_ID = Pattern.compile("\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}");
+
     private final PastedRows pastedRows;
+    private final UploadStore uploads;
     private final EarlierAnswers earlierAnswers;
     private final MessageSource messages;
     private final HttpServletRequest request;
 
     ListAdditions(
-            PastedRows pastedRows, EarlierAnswers earlierAnswers, MessageSource messages, HttpServletRequest request) {
+            PastedRows pastedRows,
+            UploadStore uploads,
+            EarlierAnswers earlierAnswers,
+            MessageSource messages,
+            HttpServletRequest request) {
         this.pastedRows = pastedRows;
+        this.uploads = uploads;
         this.earlierAnswers = earlierAnswers;
         this.messages = messages;
         this.request = request;
@@ -130,14 +141,20 @@ public class ListAdditions {
                 lines.add(text("list.carried", added));
             }
             carried.ifPresent(it -> it.addWordings(rows));
+            MultipartFile sent = asked.file();
+            UploadedFile file = sent == null ? keptFile(asked) : UploadedFile.of(sent);
             PastedRows.Result result =
-                    asked.pastes() ? paste(asked, rows) : new PastedRows.Result(rows, List.of(), null);
+                    asked.pastes() ? paste(asked, file, rows) : new PastedRows.Result(rows, List.of(), null);
             carried.ifPresent(it -> it.completeNew(result.rows()));
             lines.addAll(result.messages());
             write(asked, result.rows());
             PasteSource source = result.source();
-            String waiting = source == null || source.openQuestions().isEmpty() ? "" : source.text();
-            return new Report(false, false, lines, box(asked, waiting), before.toString(), reading(asked, source));
+            String waiting = source == null || source.openQuestions().isEmpty() ? "" : asked.text();
+            String upload = sent == null || file == null
+                    ? asked.upload()
+                    : uploads.keep(purpose(asked), file).toString();
+            return new Report(
+                    false, false, lines, box(asked, waiting), before.toString(), reading(asked, source, upload));
         } catch (ProblemException problem) {
             List<String> lines = List.of(text(problem.messageKey(), problem.args()));
             boolean full = problem.messageKey().equals("problem.paste-rows");
@@ -145,30 +162,51 @@ public class ListAdditions {
         }
     }
 
-    /** What the user has typed into the box comes first. Text from a cell or a file is still where it was copied from. */
+    /** What the user has typed into the box comes first. A table that came as HTML is still where it was copied from. */
     private static String box(ListRequest asked, String notTaken) {
-        return asked.unusedText().isBlank() ? notTaken : asked.unusedText();
+        return asked.unusedText().isBlank() && !SheetReader.isHtml(notTaken) ? notTaken : asked.unusedText();
     }
 
-    private PastedRows.Result paste(ListRequest asked, ArrayNode rows) {
-        MultipartFile file = asked.file();
+    /** A page cannot send a file twice, so it is kept for the user's answers about it. */
+    private @Nullable UploadedFile keptFile(ListRequest asked) {
+        if (asked.upload().isEmpty()) {
+            return null;
+        }
+        return Optional.of(asked.upload())
+                .filter(UPLOAD_ID.asMatchPredicate())
+                .flatMap(it -> uploads.kept(purpose(asked), UUID.fromString(it)))
+                .orElseThrow(() -> new BadInput("problem.list-file-gone"));
+    }
+
+    private static String purpose(ListRequest asked) {
+        return "list:" + asked.list().path();
+    }
+
+    private PastedRows.Result paste(ListRequest asked, @Nullable UploadedFile file, ArrayNode rows) {
         if ((file == null) == asked.text().isBlank()) {
             throw new BadInput("problem.list-source");
         }
         return file == null
                 ? pastedRows.paste(asked.list(), rows, asked.text(), asked.anchor(), asked.ticked(), asked.reading())
-                : pastedRows.importFile(asked.list(), rows, UploadedFile.of(file), asked.ticked());
+                : pastedRows.importFile(asked.list(), rows, file, asked.ticked(), asked.reading());
     }
 
     private static void write(ListRequest asked, ArrayNode rows) {
         HtmlFormEncoder.replace(asked.list(), rows, asked.params(), LocaleContextHolder.getLocale());
     }
 
-    private static FormListView.@Nullable Reading reading(ListRequest asked, @Nullable PasteSource source) {
+    private static FormListView.@Nullable Reading reading(
+            ListRequest asked, @Nullable PasteSource source, String upload) {
         return source == null
                 ? null
                 : new FormListView.Reading(
-                        source, asked.cell(), asked.reading().replaces(), asked.ticked(), asked.carriedIds());
+                        source,
+                        asked.text(),
+                        upload,
+                        asked.cell(),
+                        asked.reading().replaces(),
+                        asked.ticked(),
+                        asked.carriedIds());
     }
 
     /** The answer about an unknown choice can hide fields that have pasted values. Null if it hides none. */

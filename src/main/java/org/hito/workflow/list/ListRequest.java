@@ -30,7 +30,7 @@ record ListRequest(
         MultiValueMap<String, String> params,
         @Nullable MultipartFile file) {
 
-    /** The parameter with the name of the cell into which the user pasted. */
+    /** The parameter with the name of the cell or the box into which the user pasted. */
     private static final String CELL = "_cell";
 
     /** The parameter with the text that was pasted into that cell. */
@@ -52,7 +52,7 @@ record ListRequest(
     }
 
     boolean pastes() {
-        return file != null || !text().isBlank() || pressed("import");
+        return file != null || !text().isBlank() || pressed("import") || pressed("reread");
     }
 
     /** Whether the pressed button does something else to a list or a field, and must not add rows on the way. */
@@ -79,7 +79,8 @@ record ListRequest(
     }
 
     private boolean pastesIntoCell() {
-        return params.containsKey(CLIPBOARD) && !cell().isEmpty();
+        return params.containsKey(CLIPBOARD)
+                && (!cell().isEmpty() || (BOX + list.path()).equals(params.getFirst(CELL)));
     }
 
     /** Whether the user has said what an unknown choice means. */
@@ -104,6 +105,11 @@ record ListRequest(
         return pastesIntoCell() ? Objects.toString(params.getFirst(CLIPBOARD), "") : joined(BOX);
     }
 
+    /** The id of the file that the user wants to have read again, or empty. */
+    String upload() {
+        return pressed("reread") ? joined("_upload.") : "";
+    }
+
     private String joined(String prefix) {
         return String.join("", all(prefix));
     }
@@ -121,14 +127,24 @@ record ListRequest(
         return name.matches() ? new PastedRows.Anchor(Integer.parseInt(name.group(1)), name.group(2)) : null;
     }
 
+    /** The page shows the columns and questions of one sheet and heading row. They do not apply to another. */
     PastedRows.Reading reading() {
-        return pressed("reread")
-                ? new PastedRows.Reading(
-                        all("_column."),
-                        !all("_headed.").isEmpty(),
-                        !all("_replace.").isEmpty(),
-                        answers())
-                : PastedRows.Reading.AUTOMATIC;
+        if (!pressed("reread")) {
+            return PastedRows.Reading.AUTOMATIC;
+        }
+        Answers answers = answers();
+        boolean replaces = !all("_replace.").isEmpty();
+        if (isChanged(answers, Answers.SHEET, "_readSheet.")) {
+            return new PastedRows.Reading(List.of(), replaces, answers.only(Answers.SHEET::equals));
+        }
+        List<String> keys = all("_column.");
+        boolean outdated = isChanged(answers, Answers.HEADING_ROW, "_readHeadingRow.")
+                && String.join(",", keys).equals(joined("_readColumns."));
+        return new PastedRows.Reading(outdated ? List.of() : keys, replaces, answers);
+    }
+
+    private boolean isChanged(Answers answers, String key, String shown) {
+        return !Objects.toString(answers.get(key), "").equals(joined(shown));
     }
 
     private Answers answers() {

@@ -1,23 +1,16 @@
 package org.hito.workflow.paste;
 
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.apache.commons.csv.CSVFormat;
 import org.apache.commons.csv.CSVParser;
 import org.apache.commons.csv.CSVRecord;
 import org.apache.commons.csv.QuoteMode;
 import org.apache.commons.io.function.Uncheck;
 import org.hito.platform.problem.BadInput;
-import org.hito.spreadsheet.table.Cell;
 import org.hito.spreadsheet.table.ListMarks;
-import org.hito.spreadsheet.table.Sheet;
-import org.hito.spreadsheet.value.StatedUnits;
 
 /**
  * Rewrites text from the clipboard as strictly quoted, tab-separated values. Unlike a CSV file, such text may have stray quotes,
@@ -112,55 +105,5 @@ final class ClipboardText {
             return inside.contains("\n") && !fullRows;
         }
         return inside.contains("\n") || inside.contains("\t") || inside.contains("\"\"");
-    }
-
-    /** The headings and rows of a sheet, as a spreadsheet would copy them. */
-    static String of(Sheet sheet) {
-        List<String> rows = top(sheet);
-        for (Sheet.Line line : sheet.lines()) {
-            rows.addAll(Collections.nCopies(Math.max(0, number(sheet, line) - 1 - rows.size()), ""));
-            rows.add(row(IntStream.range(0, sheet.header().size()).mapToObj(it -> written(line, it))));
-        }
-        if (sheet.headingRow() == 0) {
-            scaleNotes(sheet).forEach(it -> rows.add("\n" + it));
-        }
-        return String.join("\n", rows);
-    }
-
-    /** The number that a row has in the text of its sheet. */
-    static int number(Sheet sheet, Sheet.Line line) {
-        return top(sheet).size() + PastedTable.offset(sheet, line) + 1;
-    }
-
-    /** The headings, below the notes that state a scale. Without headings, a note is recognised only at the end. */
-    private static List<String> top(Sheet sheet) {
-        List<String> rows = new ArrayList<>();
-        if (sheet.headingRow() > 0) {
-            scaleNotes(sheet).forEach(rows::add);
-            rows.add(row(sheet.header().stream()));
-        }
-        return rows;
-    }
-
-    private static Stream<String> scaleNotes(Sheet sheet) {
-        return sheet.notes().filter(StatedUnits::matters).map(ClipboardText::quoted);
-    }
-
-    private static String row(Stream<String> cells) {
-        return cells.map(ClipboardText::quoted).collect(Collectors.joining("\t"));
-    }
-
-    private static String quoted(String cell) {
-        return cell.contains("\n") || cell.contains("\t") ? STRICT.format(cell) : cell;
-    }
-
-    /** Three decimals would read as thousands, so they get a fourth. */
-    private static String written(Sheet.Line line, int column) {
-        Cell cell = line.typed(column);
-        if (cell.type() == Cell.Type.TEXT) {
-            return line.multiline(column);
-        }
-        String text = cell.text().matches("-?\\d+\\.\\d{3}") ? cell.text() + "0" : cell.text();
-        return cell.currency() == null ? text : cell.currency() + " " + text;
     }
 }

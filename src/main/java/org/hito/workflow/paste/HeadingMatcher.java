@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.hito.form.FieldType;
 import org.hito.form.FormField;
@@ -16,6 +17,7 @@ import org.hito.form.RowNames;
 import org.hito.platform.text.NameNormaliser;
 import org.hito.spreadsheet.value.StatedUnit;
 import org.jspecify.annotations.Nullable;
+import org.springframework.context.i18n.LocaleContextHolder;
 
 /** Finds the field of a list that a column heading names. */
 final class HeadingMatcher {
@@ -28,7 +30,16 @@ final class HeadingMatcher {
         /** The label's first word and perhaps others: "Eje" for "Eje estratégico". */
         SHORTENED,
         /** Another usual word: "Valor" for "Monto". */
-        RELATED
+        RELATED,
+        /** The label or a usual word as the main noun of a longer heading: "Actividades programadas" for "Acción". */
+        EXTENDED,
+        /** The same at the other end of the heading: "Entidad responsable" for "Responsable". */
+        MENTIONED;
+
+        /** Whether the heading has further words, so that the user should check the match. */
+        boolean isProposal() {
+            return compareTo(EXTENDED) >= 0;
+        }
     }
 
     record Match(FormField field, Closeness closeness) {}
@@ -41,6 +52,15 @@ final class HeadingMatcher {
             "inicial", "inicio", "comienzo", "inicio", "final", "fin", "finalizacion", "fin", "terminacion", "fin");
     private static final Set<String> DATE_WORDS = words("fecha date");
     private static final Set<String> NAME_WORDS = words("nombre name");
+
+    private static final int LONGEST_PHRASE = 8;
+    /** "Nombre del indicador" is about the indicator. */
+    private static final Pattern LEAD_IN =
+            Pattern.compile("^(nombres?|descripcion|name|description) (de la|de l[oa]s|del?|of the|of) ");
+
+    private static final Pattern COMPLEMENT = Pattern.compile(" (del?|por|para|en|of|for|by|in) .*");
+    /** "Actividad 1" is the name of a row, while "Meta 2027" is a heading. */
+    private static final Pattern ROW_NUMBER = Pattern.compile("\\b\\d{1,3}\\b");
 
     private final List<FormField> fields;
     private final @Nullable FormField name;
@@ -70,7 +90,7 @@ final class HeadingMatcher {
         String known = vocabulary.field(heading, headings);
         String bare = NameNormaliser.of(StatedUnit.withoutUnit(heading));
         Set<String> words = words(heading);
-        return Stream.of(
+        return firstUnique(
                         matches(
                                 Closeness.LABEL,
                                 it -> NameNormaliser.of(it.label()).equals(plain)),
@@ -87,10 +107,61 @@ final class HeadingMatcher {
                                 it -> it.money()
                                         && (RelatedHeadings.fit(it, bare)
                                                 || NameNormaliser.of(it.label()).equals(bare))))
-                .filter(it -> !it.isEmpty())
-                .findFirst()
-                .filter(it -> it.size() == 1)
-                .map(it -> it.get(0));
+                .or(() -> known == null ? matchLonger(heading) : Optional.empty());
+    }
+
+    /** Spanish puts the main noun first, and English puts it last. */
+    private Optional<Match> matchLonger(String heading) {
+        String plain = NameNormaliser.of(BRACKETS.matcher(heading).replaceAll(" "));
+        String subject = LEAD_IN.matcher(plain).replaceFirst("");
+        List<String> all = List.of(subject.split(" "));
+        if (all.size() > LONGEST_PHRASE || ROW_NUMBER.matcher(plain).find()) {
+            return Optional.empty();
+        }
+        List<String> main = List.of(COMPLEMENT.matcher(subject).replaceFirst("").split(" "));
+        List<String> starts = IntStream.rangeClosed(1, all.size())
+                .mapToObj(it -> String.join(" ", all.subList(0, it)))
+                .toList();
+        List<String> ends = IntStream.range(0, main.size())
+                .mapToObj(it -> String.join(" ", main.subList(it, main.size())))
+                .toList();
+        Set<String> words = words(subject);
+        if (!Collections.disjoint(words, DATE_WORDS)) {
+            return firstUnique(matches(
+                    Closeness.EXTENDED,
+                    it -> it.type() == FieldType.DATE
+                            && (words.containsAll(telling(it, words(it.label()))) || hasRelated(it, starts))));
+        }
+        boolean english = LocaleContextHolder.getLocale().getLanguage().equals("en");
+        List<String> nouns = english ? ends : starts;
+        List<String> others = english ? starts : ends;
+        return firstUnique(
+                matches(Closeness.EXTENDED, it -> hasLabel(it, nouns)),
+                matches(Closeness.EXTENDED, it -> hasRelated(it, nouns)),
+                matches(Closeness.MENTIONED, it -> hasLabel(it, others)),
+                matches(Closeness.MENTIONED, it -> hasRelated(it, others)));
+    }
+
+    /** A label such as "De" or "A" occurs in too many headings. */
+    private static boolean hasLabel(FormField field, List<String> phrases) {
+        Set<String> label = words(field.label());
+        return field.label().length() > 2
+                && !label.isEmpty()
+                && phrases.stream().anyMatch(it -> words(it).equals(label));
+    }
+
+    private static boolean hasRelated(FormField field, List<String> phrases) {
+        return phrases.stream().anyMatch(it -> RelatedHeadings.fit(field, it));
+    }
+
+    @SafeVarargs
+    private static Optional<Match> firstUnique(List<Match>... candidates) {
+        for (List<Match> matches : candidates) {
+            if (!matches.isEmpty()) {
+                return matches.size() == 1 ? Optional.of(matches.getFirst()) : Optional.empty();
+            }
+        }
+        return Optional.empty();
     }
 
     /** Whether the text is certainly a heading, even if the list has no field for it. */

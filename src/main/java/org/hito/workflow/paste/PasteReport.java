@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import org.hito.form.FormField;
 import org.hito.form.PasteSource;
 import org.hito.spreadsheet.mapping.ProblemGroup;
@@ -74,6 +75,12 @@ final class PasteReport {
                 line.number(), field.label(), "paste.assumed", text("paste.read-as", quote(cell), quote(meaning))));
     }
 
+    /** Whether there is a remark about this cell. */
+    boolean mentions(Sheet.Line line, FormField field) {
+        return inRows.stream()
+                .anyMatch(it -> it.row() == line.number() && it.place().equals(field.label()));
+    }
+
     List<String> messages(int added, int completed) {
         List<String> messages = new ArrayList<>();
         messages.add(text("paste.summary", added, completed));
@@ -88,9 +95,15 @@ final class PasteReport {
         return text("paste.quote", shown.replace('\n', ' ') + (shown.equals(words) ? "" : "…"));
     }
 
+    /** Names every value, where an importer gives a few examples. */
     private String describe(ProblemGroup group) {
+        String values = inRows.stream()
+                .filter(it -> it.message().equals(group.message()) && it.place().equals(group.place()))
+                .map(ProblemGroup.Occurrence::example)
+                .distinct()
+                .collect(Collectors.joining(", "));
         return text("paste.rows", group.rows().size(), group.rowRanges()) + " "
-                + text(group.message(), String.join(", ", group.examples()), group.place());
+                + text(group.message(), values, group.place());
     }
 
     String text(String key, Object... arguments) {

@@ -3,10 +3,13 @@ package org.hito.workflow.paste;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.hito.form.FieldType;
@@ -22,6 +25,7 @@ final class PastedColumns {
     private final ListRows rows;
     private final Sheet sheet;
     private final PasteReport report;
+    private final Set<FormField> proposed = new HashSet<>();
 
     PastedColumns(ListRows rows, Sheet sheet, PasteReport report) {
         this.rows = rows;
@@ -47,7 +51,11 @@ final class PastedColumns {
                 .filter(it -> !((it == 0 || numbering.contains(it)) && countsRows(it)))
                 .boxed()
                 .toList();
-
+        columns.forEach((field, column) -> {
+            if (proposed.contains(field)) {
+                report.add("paste.proposed", names(List.of(column)), field.label());
+            }
+        });
         if (!unused.isEmpty()) {
             report.add("import.warning.UNUSED_COLUMN", names(unused));
         }
@@ -110,7 +118,7 @@ final class PastedColumns {
         return !takesNumbers && (ranks || countsRows(0));
     }
 
-    /** Of several columns for one field, the closest heading wins. A tie is not guessed. */
+    /** Of several columns for one field, the closest heading wins. A tie is not guessed, but of proposals the first is shown. */
     private Map<FormField, Integer> byHeading(HeadingMatcher headings) {
         Map<HeadingMatcher.Match, List<Integer>> candidates = new LinkedHashMap<>();
         for (int column = 0; column < sheet.header().size(); column++) {
@@ -119,20 +127,25 @@ final class PastedColumns {
                 candidates.computeIfAbsent(match.get(), it -> new ArrayList<>()).add(column);
             }
         }
-        Map<FormField, List<Integer>> closest = new LinkedHashMap<>();
-        candidates.entrySet().stream()
-                .sorted(Comparator.comparing(it -> it.getKey().closeness()))
-                .forEach(it -> closest.putIfAbsent(it.getKey().field(), it.getValue()));
+        Map<FormField, HeadingMatcher.Match> closest = new LinkedHashMap<>();
+        candidates.keySet().stream()
+                .sorted(Comparator.comparing(HeadingMatcher.Match::closeness))
+                .forEach(it -> closest.putIfAbsent(it.field(), it));
         Map<FormField, Integer> columns = new LinkedHashMap<>();
-        closest.forEach((field, found) -> {
-            if (found.size() == 1) {
+        closest.forEach((field, match) -> {
+            List<Integer> found = candidates.getOrDefault(match, List.of());
+            if (match.closeness().isProposal()) {
+                columns.put(field, found.get(0));
+                proposed.add(field);
+            } else if (found.size() == 1) {
                 columns.put(field, found.get(0));
             } else if (rows.isName(field)) {
                 throw new BadInput("problem.paste-names", field.label(), names(found));
             }
         });
         rows.name()
-                .filter(it -> !columns.containsKey(it))
+                .filter(it -> !columns.containsKey(it)
+                        || (proposed.contains(it) && !holdsNames(Objects.requireNonNull(columns.get(it)))))
                 .ifPresent(name -> IntStream.range(0, sheet.header().size())
                         .filter(it -> !columns.containsValue(it) && holdsNames(it))
                         .findFirst()

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Pattern;
 import org.hito.form.FieldType;
 import org.hito.form.FormField;
 import org.hito.form.ListLayout;
@@ -45,13 +46,12 @@ public class PastedRows {
      * How the user wants a paste to be read.
      *
      * @param keys of the field for each column; none to let Hito choose
-     * @param headed whether the first row has headings; null to let Hito decide
      * @param replaces whether pasted values replace those that the list has
-     * @param answers to the questions of the previous reading
+     * @param answers to the questions of the previous reading, including those about the sheet and the heading row
      */
-    public record Reading(List<String> keys, @Nullable Boolean headed, boolean replaces, Answers answers) {
+    public record Reading(List<String> keys, boolean replaces, Answers answers) {
 
-        public static final Reading AUTOMATIC = new Reading(List.of(), null, false, Answers.NONE);
+        public static final Reading AUTOMATIC = new Reading(List.of(), false, Answers.NONE);
     }
 
     /** The key under which a row may list other names by which a paste finds it. */
@@ -62,6 +62,8 @@ public class PastedRows {
 
     /** The columns of a wider table are not offered for checking. */
     private static final int MAX_COLUMNS = 60;
+
+    private static final Pattern ISO_DATE = Pattern.compile("\\d{4}-\\d\\d-\\d\\d");
 
     private final SheetReader reader;
     private final ListVocabulary organisations;
@@ -77,36 +79,37 @@ public class PastedRows {
     /**
      * Does not modify the given rows.
      *
+     * @param text separated values, or the HTML of a table
      * @param ticked the keys of the checkboxes to tick in new rows that do not bring their value
      * @throws BadInput if nothing can be taken
      */
     public Result paste(
             FormField list, ArrayNode rows, String text, @Nullable Anchor anchor, Set<String> ticked, Reading reading) {
         boolean oneColumn = FormField.flatten(list.children()).size() == 1;
-        Workbook workbook = reader.paste(ClipboardText.normalise(text, oneColumn));
-        return take(new ListRows(list, rows), workbook, text, anchor, ticked, reading);
+        Workbook workbook = SheetReader.isHtml(text)
+                ? reader.pasteHtml(text)
+                : reader.paste(ClipboardText.normalise(text, oneColumn));
+        return take(new ListRows(list, rows), workbook, anchor, ticked, reading);
     }
 
     /** Like {@link #paste} without an anchor. */
-    public Result importFile(FormField list, ArrayNode rows, UploadedFile file, Set<String> ticked) {
-        return take(new ListRows(list, rows), file.open(reader), null, null, ticked, Reading.AUTOMATIC);
+    public Result importFile(FormField list, ArrayNode rows, UploadedFile file, Set<String> ticked, Reading reading) {
+        return take(new ListRows(list, rows), file.open(reader), null, ticked, reading);
     }
 
-    /** @param text null for a file */
     private Result take(
-            ListRows rows,
-            Workbook workbook,
-            @Nullable String text,
-            @Nullable Anchor anchor,
-            Set<String> ticked,
-            Reading reading) {
+            ListRows rows, Workbook workbook, @Nullable Anchor anchor, Set<String> ticked, Reading reading) {
         FormField list = rows.list();
         ListVocabulary vocabulary = list.listsParticipants() ? organisations : ListVocabulary.NONE;
         PasteReport report = new PasteReport(texts);
         HeadingMatcher headings = new HeadingMatcher(list, vocabulary);
         Choices choices = new Choices(vocabulary);
         List<FormField> order = columnOrder(list, anchor);
-        Sheet sheet = new PastedTable(headings, choices, order).find(workbook, reading.headed(), report);
+        PastedTable table = new PastedTable(new HeadingEvidence(headings, choices, order), reading.answers(), report);
+        Sheet sheet = table.find(workbook, new DetailRows(list)).orElse(null);
+        if (sheet == null) {
+            return waiting(rows, report, List.of());
+        }
         if (sheet.lines().isEmpty()) {
             throw new BadInput("problem.paste-empty");
         }
@@ -118,17 +121,11 @@ public class PastedRows {
         Map<FormField, Integer> columns = found.assign(headings, order, reading.keys());
         PastedValues values = new PastedValues(list, sheet, columns, choices, reading.answers(), report);
         List<Sheet.Line> lines = askAboutStruckOut(sheet, reading.answers(), report);
-        boolean open = report.hasOpenQuestions();
-        PasteSource source = sheet.header().size() > MAX_COLUMNS && !open
-                ? null
-                : new PasteSource(
-                        text == null ? ClipboardText.of(sheet) : text,
-                        sheet.headingRow() > 0,
-                        found.describe(columns),
-                        report.questions());
-        if (open) {
-            return new Result(rows.before(), List.of(report.text("paste.open-questions")), source);
+        List<PasteSource.Column> shown = found.describe(columns);
+        if (report.hasOpenQuestions()) {
+            return waiting(rows, report, shown);
         }
+        PasteSource source = new PasteSource(shown.size() > MAX_COLUMNS ? List.of() : shown, report.questions());
         if (columns.isEmpty()) {
             report.add("paste.no-columns");
             return new Result(rows.before(), report.messages(0, 0), source);
@@ -141,6 +138,7 @@ public class PastedRows {
         for (Sheet.Line line : lines) {
             int position = firstRow + PastedTable.offset(sheet, line);
             ObjectNode pasted = values.read(line);
+            reportUnread(columns, line, pasted, report);
             if (pasted.valueStream().allMatch(ListRows::isAbsent)) {
                 report.addRow("paste.no-data", line, line.words());
             } else if (byName) {
@@ -157,6 +155,31 @@ public class PastedRows {
         return merger.result(byName, source);
     }
 
+    private static Result waiting(ListRows rows, PasteReport report, List<PasteSource.Column> columns) {
+        return new Result(
+                rows.before(),
+                List.of(report.text("paste.open-questions")),
+                new PasteSource(columns, report.questions()));
+    }
+
+    /** Names the cells that stay in the row as text, because they are no choice, number or date. */
+    private static void reportUnread(
+            Map<FormField, Integer> columns, Sheet.Line line, ObjectNode pasted, PasteReport report) {
+        columns.forEach((field, column) -> {
+            String text = pasted.path(field.key()).stringValue("");
+            boolean unread = switch (field.type()) {
+                case SELECT, RADIO ->
+                    field.options().stream().noneMatch(it -> it.value().equals(text));
+                case DATE -> !ISO_DATE.matcher(text).matches();
+                case NUMBER -> true;
+                default -> false;
+            };
+            if (unread && !text.isEmpty() && !field.readonly() && !report.mentions(line, field)) {
+                report.addCell("paste.unknown-value", line, field, line.cell(column));
+            }
+        });
+    }
+
     private static List<FormField> columnOrder(FormField list, @Nullable Anchor anchor) {
         List<FormField> inputs = ListLayout.of(list, true).inputs();
         int first = anchor == null
@@ -165,12 +188,12 @@ public class PastedRows {
         return inputs.subList(Math.max(0, first), inputs.size());
     }
 
-    /** The rows that no answer leaves out. A file is read again as text, in which only the answer's key marks a struck-out row. */
+    /** The rows that no answer leaves out. */
     private static List<Sheet.Line> askAboutStruckOut(Sheet sheet, Answers answers, PasteReport report) {
         List<Sheet.Line> kept = new ArrayList<>();
         for (Sheet.Line line : sheet.lines()) {
-            String key = "struckOut." + (line.struckOut() ? ClipboardText.number(sheet, line) : line.number());
-            if (line.struckOut() || answers.get(key) != null) {
+            String key = "struckOut." + line.number();
+            if (line.struckOut()) {
                 Message text = Message.of(
                         "import.question.rows", report.quote(line.words()), Message.of("import.doubt.struck-out"));
                 report.ask(Question.whetherToImport(key, text, List.of(line.number()), answers));

@@ -4,53 +4,63 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Pattern;
-import java.util.stream.IntStream;
-import org.hito.form.FormField;
-import org.hito.spreadsheet.table.Cell;
+import java.util.stream.Collectors;
+import org.hito.spreadsheet.mapping.Answers;
+import org.hito.spreadsheet.mapping.Message;
+import org.hito.spreadsheet.mapping.Question;
+import org.hito.spreadsheet.table.Grid;
 import org.hito.spreadsheet.table.IgnoredPart;
 import org.hito.spreadsheet.table.Sheet;
 import org.hito.spreadsheet.table.Workbook;
-import org.hito.spreadsheet.value.DateColumn;
-import org.hito.spreadsheet.value.NumberColumn;
 import org.jspecify.annotations.Nullable;
 
-/** Separates the headings of a paste from its data. A paste often has no headings, so a doubtful row counts as data. */
+/**
+ * Finds the table of a paste or a file with the importers' code, and asks for the sheet or the heading row if they are in doubt.
+ * Unlike an import, a paste often has no headings.
+ */
 final class PastedTable {
 
     /** Up to this many rows without headings were selected one by one, so none of them is a total or a note. */
     private static final int SHORT = 20;
 
-    private static final Pattern NUMBERING = Pattern.compile("(?iu)#|n(o|ro|[uú]m)?\\.?[º°]?|[ií]tem");
+    private static final int NO_HEADINGS = 0;
 
-    private final HeadingMatcher headings;
-    private final Choices choices;
-    private final List<FormField> order;
+    private final HeadingEvidence evidence;
+    private final Answers answers;
+    private final PasteReport report;
 
-    /** @param order the fields of the columns if there are no headings */
-    PastedTable(HeadingMatcher headings, Choices choices, List<FormField> order) {
-        this.headings = headings;
-        this.choices = choices;
-        this.order = order;
+    PastedTable(HeadingEvidence evidence, Answers answers, PasteReport report) {
+        this.evidence = evidence;
+        this.answers = answers;
+        this.report = report;
     }
 
-    /** @param headed whether the user says that there are headings; null if she has not said */
-    Sheet find(Workbook workbook, @Nullable Boolean headed, PasteReport report) {
-        Sheet plain = workbook.sheet(this::knownHeadings, null, 0);
-        List<Sheet.Line> rows = workbook.grids().stream()
-                .filter(it -> it.name().equals(plain.name()))
-                .flatMap(it -> it.rows().stream())
-                .toList();
-        Sheet sheet = headingRow(rows)
-                .or(() -> rows.stream()
-                        .limit(1)
-                        .filter(it -> Boolean.TRUE.equals(headed) || looksLikeHeadings(it, rows))
-                        .findFirst())
-                .filter(it -> !Boolean.FALSE.equals(headed))
-                .map(it -> withHeadings(workbook.sheet(this::knownHeadings, null, it.number()), rows, report))
-                .orElseGet(() -> rows.size() > SHORT ? plain : withAllRows(plain, rows));
+    /** Empty while the user has to choose the sheet or the heading row. */
+    Optional<Sheet> find(Workbook workbook, DetailRows details) {
+        List<Grid> visible =
+                workbook.grids().stream().filter(it -> !it.hidden()).toList();
+        if (visible.isEmpty()) {
+            return Optional.of(workbook.sheet(evidence::count, null, null));
+        }
+        Grid grid = visible.size() == 1 ? visible.getFirst() : chooseSheet(visible);
+        Integer headingRow = grid == null ? null : chooseHeadingRow(grid);
+        if (grid == null || headingRow == null) {
+            return Optional.empty();
+        }
+        Sheet sheet = workbook.sheet(evidence::count, grid.name(), headingRow);
+        if (headingRow != NO_HEADINGS) {
+            sheet = details.addTo(sheet);
+            if (evidence.count(sheet.header()) <= 1) {
+                sheet.headingRows().forEach(it -> report.addRow("paste.heading", it, it.words()));
+            }
+        } else {
+            sheet = grid.rows().size() > SHORT ? sheet : withAllRows(sheet, grid.rows());
+            if (sheet.header().size() > 1 && answers.headingRow() == null) {
+                report.add("paste.no-headings");
+            }
+        }
         report.addLeftOut(sheet.left());
-        return sheet;
+        return Optional.of(sheet);
     }
 
     /** An empty line stands for a row that gets no value, as in a spreadsheet. Headings and subtotals stand for none. */
@@ -63,94 +73,78 @@ final class PastedTable {
         return line.number() - top - 1 - (int) skipped;
     }
 
-    /** A single known heading counts only at the top, or below titles that are narrower than it. */
-    private Optional<Sheet.Line> headingRow(List<Sheet.Line> rows) {
-        Sheet.Line best = null;
-        int most = 0;
-        int widest = 0;
-        for (Sheet.Line row : rows.subList(0, Math.min(rows.size(), Sheet.MOST_TITLES))) {
-            int known = knownHeadings(row.cells());
-            int width = filled(row.cells()).size();
-            if (known > most && (known > 1 || width > widest)) {
-                best = row;
-                most = known;
-            }
-            widest = Math.max(widest, width);
-        }
-        return Optional.ofNullable(best);
-    }
-
-    /** A first row without values, with two signs: a word that could be a heading, or a text above numbers or dates. */
-    private boolean looksLikeHeadings(Sheet.Line first, List<Sheet.Line> rows) {
-        List<String> cells = first.cells();
-        if (rows.size() < 2 || cells.stream().anyMatch(PastedTable::isValue)) {
-            return false;
-        }
-        int signs = 0;
-        for (int column = 0; column < cells.size(); column++) {
-            String cell = cells.get(column);
-            boolean isOption = column < order.size()
-                    && choices.exact(order.get(column), cell).isPresent();
-            if (!cell.isEmpty() && !isOption) {
-                signs += headings.match(cell, cells).isPresent() ? 1 : 0;
-                signs += isValue(rows.get(1).cell(column)) ? 1 : 0;
-            }
-        }
-        return signs > 1;
-    }
-
-    private static boolean isValue(String text) {
-        Cell cell = Cell.of(text);
-        return !cell.blank() && (NumberColumn.isNumber(cell) || DateColumn.isDate(cell));
-    }
-
-    /** Zero for a row that looks like data. "Empresa" where a kind of organisation belongs is a value. */
-    private int knownHeadings(List<String> row) {
-        List<String> filled = filled(row);
-        List<String> known = IntStream.range(0, row.size())
-                .filter(it -> it >= order.size()
-                        || choices.exact(order.get(it), row.get(it)).isEmpty())
-                .mapToObj(row::get)
-                .filter(it -> filled.indexOf(it) == 0 && NUMBERING.matcher(it).matches() || headings.isKnown(it))
-                .distinct()
+    /** The only sheet with the list's headings needs no answer. */
+    private @Nullable Grid chooseSheet(List<Grid> grids) {
+        String answer = answers.get(Answers.SHEET);
+        Grid chosen = grids.stream()
+                .filter(it -> it.name().equals(answer))
+                .findFirst()
+                .or(() -> {
+                    List<Grid> headed =
+                            grids.stream().filter(this::hasHeadings).limit(2).toList();
+                    return headed.size() == 1 ? Optional.of(headed.getFirst()) : Optional.empty();
+                })
+                .orElse(null);
+        List<Question.Option> options = grids.stream()
+                .map(it -> new Question.Option(it.name(), Message.text(it.name())))
                 .toList();
-        boolean hasValues = filled.stream().anyMatch(PastedTable::isValue);
-        boolean plausible = known.size() == 1
-                ? !hasValues && known.get(0).equals(filled.get(0)) && headings.isKnown(known.get(0))
-                : !hasValues || known.size() * 2 > filled.size();
-        return plausible ? known.size() : 0;
+        report.ask(
+                new Question(Answers.SHEET, Message.of("paste.sheet"), options, chosen == null ? null : chosen.name()));
+        return chosen;
     }
 
-    private static List<String> filled(List<String> row) {
-        return row.stream().filter(it -> !it.isEmpty()).distinct().toList();
+    private boolean hasHeadings(Grid grid) {
+        return top(grid).stream().anyMatch(it -> evidence.count(it.cells()) > 0);
     }
 
-    /** The importer may take the row below the headings for subheadings. Without a known heading, it is data. */
-    private Sheet withHeadings(Sheet sheet, List<Sheet.Line> rows, PasteReport report) {
-        List<Integer> numbers =
-                sheet.headingRows().stream().map(Sheet.Line::number).toList();
-        List<Sheet.Line> top = new ArrayList<>(
-                rows.stream().filter(it -> numbers.contains(it.number())).toList());
-        List<Sheet.Line> lines = new ArrayList<>(sheet.lines());
-        while (top.size() > 1 && knownHeadings(top.getLast().cells()) == 0) {
-            lines.add(0, top.remove(top.size() - 1));
+    private @Nullable Integer chooseHeadingRow(Grid grid) {
+        List<Question.Option> options = new ArrayList<>();
+        options.add(new Question.Option(String.valueOf(NO_HEADINGS), Message.of("paste.heading-row.none")));
+        for (Sheet.Line row : top(grid)) {
+            String cells =
+                    row.cells().stream().filter(it -> !it.isEmpty()).distinct().collect(Collectors.joining(" · "));
+            options.add(new Question.Option(
+                    String.valueOf(row.number()),
+                    Message.of("paste.heading-row.option", row.number(), report.quote(cells))));
         }
-        if (top.size() > 1 || knownHeadings(top.get(0).cells()) <= 1) {
-            top.forEach(it -> report.addRow("paste.heading", it, it.words()));
-        }
-        List<String> header = IntStream.range(0, sheet.header().size())
-                .mapToObj(column -> top.stream()
-                        .map(it -> it.cell(column))
-                        .reduce("", (upper, lower) -> lower.isEmpty() ? upper : lower))
-                .toList();
-        return new Sheet(sheet.name(), header, top, lines, sheet.left(), sheet.skipped());
+        Integer answer = answers.headingRow();
+        boolean offered = options.stream().anyMatch(it -> it.value().equals(String.valueOf(answer)));
+        Integer number = offered ? answer : detect(grid);
+        report.ask(new Question(
+                Answers.HEADING_ROW,
+                Message.of(number == null ? "paste.heading-row.unknown" : "paste.heading-row"),
+                options,
+                number == null ? null : number.toString()));
+        return number;
     }
 
+    /** The importers always name a row. Null if it is neither clearly headings nor clearly data. */
+    private @Nullable Integer detect(Grid grid) {
+        Sheet proposed = Sheet.of(grid, evidence::count, null);
+        if (evidence.confirmsHeadings(proposed)) {
+            return proposed.headingRow();
+        }
+        return evidence.allowsData(grid.rows()) ? NO_HEADINGS : null;
+    }
+
+    private static List<Sheet.Line> top(Grid grid) {
+        return grid.rows().subList(0, Math.min(grid.rows().size(), Sheet.MOST_TITLES));
+    }
+
+    /** Only a text that is merged across all columns is certainly no row. */
     private static Sheet withAllRows(Sheet sheet, List<Sheet.Line> rows) {
         int width = rows.stream().mapToInt(Sheet.Line::width).max().orElse(0);
-        List<IgnoredPart> left = sheet.left().stream()
-                .filter(it -> it.kind() != IgnoredPart.Kind.TOTAL && it.kind() != IgnoredPart.Kind.FOOTNOTE)
-                .toList();
-        return new Sheet(sheet.name(), Collections.nCopies(width, ""), List.of(), rows, left, List.of());
+        List<IgnoredPart> left = new ArrayList<>(sheet.left());
+        left.removeIf(it -> it.kind() == IgnoredPart.Kind.TOTAL || it.kind() == IgnoredPart.Kind.FOOTNOTE);
+        List<Sheet.Line> data = new ArrayList<>();
+        List<Sheet.Line> skipped = new ArrayList<>();
+        for (Sheet.Line row : rows) {
+            boolean across = row.filled() == 1
+                    && row.typed(width - 1).copy()
+                    && row.cells().stream().distinct().count() == 1;
+            (across ? skipped : data).add(row);
+        }
+        skipped.forEach(it -> left.add(IgnoredPart.line(IgnoredPart.Kind.FOOTNOTE, it)));
+        return new Sheet(sheet.name(), Collections.nCopies(width, ""), List.of(), data, left, skipped);
     }
 }

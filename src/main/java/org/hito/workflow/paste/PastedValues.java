@@ -80,10 +80,9 @@ final class PastedValues {
                 .ifPresent(report::ask);
     }
 
-    /** A file is read again as text, in which only the answer's key shows that its dates were in doubt. */
     private void askAboutSwappedDates(FormField field, int column, Answers answers) {
         String key = NotationQuestions.CONVERTED_DATES + "." + Sheet.letter(column);
-        if (answers.get(key) != null || !SwappedDates.rows(sheet, column).isEmpty()) {
+        if (!SwappedDates.rows(sheet, column).isEmpty()) {
             sheet.column(column).stream()
                     .filter(it -> !SwappedDates.restored(it).text().equals(it.text()))
                     .findFirst()

@@ -2,6 +2,7 @@ package org.hito.workflow.paste;
 
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.hito.form.FormField;
 import org.hito.platform.text.NameNormaliser;
 
@@ -39,8 +40,18 @@ final class RelatedHeadings {
 
     private RelatedHeadings() {}
 
-    /** @param heading normalised */
+    /** @param heading normalised; it may be a plural */
     static boolean fit(FormField field, String heading) {
+        return Stream.of(
+                        heading,
+                        heading.replaceAll("s\\b", ""),
+                        heading.replaceAll("es\\b", ""),
+                        heading.replaceAll("ies\\b", "y"))
+                .distinct()
+                .anyMatch(it -> fitExactly(field, it));
+    }
+
+    private static boolean fitExactly(FormField field, String heading) {
         String label = NameNormaliser.of(field.label());
         return (field.holdsOrganisation() && isOrganisation(heading))
                 || (field.money() && AMOUNT.contains(heading))

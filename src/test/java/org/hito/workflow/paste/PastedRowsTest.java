@@ -14,6 +14,7 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.apache.poi.hssf.usermodel.HSSFSheet;
@@ -79,7 +80,10 @@ class PastedRowsTest {
         assertThat(result.rows()).isEqualTo(rows("""
                 [{'activity':'Taller','deliverable':'Informe','owner':'Ana','start':'2027-02-01','end':'2027-03-15'},
                  {'activity':'Feria','deliverable':'Stand','owner':'Luis','start':'2027-04-01','end':'2027-04-15'}]"""));
-        assertThat(result.messages()).containsExactly("Filas agregadas: 2. Revise la lista antes de continuar.");
+        assertThat(result.messages())
+                .containsExactly(
+                        "Filas agregadas: 2. Revise la lista antes de continuar.",
+                        "No se encontraron encabezados, así que las columnas se tomaron en el orden de la lista.");
     }
 
     @Test
@@ -94,7 +98,7 @@ class PastedRowsTest {
                  {'activity':'B','start':'2027-03-01','target':12.5}]"""));
         assertThat(report(result))
                 .contains("«marzo 2027» se leyó como «1 de marzo de 2027»")
-                .doesNotContain("zzz");
+                .contains("«Fin» («pronto»)", "«Meta» («mucho»)", "«Área que mide» («zzz»)");
     }
 
     @Test
@@ -133,8 +137,8 @@ class PastedRowsTest {
         String text = "Fuente\tTendencia\r\nCenso\t\"•\tMás moda\n•\tMenos cuero\"\r\n";
         UploadedFile file = new UploadedFile("tendencias.tsv", text.getBytes(StandardCharsets.UTF_8));
 
-        for (Result result :
-                List.of(paste(trends, "[]", text), pasted.importFile(trends, rows("[]"), file, Set.of()))) {
+        for (Result result : List.of(
+                paste(trends, "[]", text), pasted.importFile(trends, rows("[]"), file, Set.of(), Reading.AUTOMATIC))) {
             assertThat(values(result, "trend")).containsExactly("• Más moda\n• Menos cuero");
         }
     }
@@ -338,7 +342,8 @@ class PastedRowsTest {
     void aTextFileMayHaveAnyUsualEncoding(String encoding) {
         byte[] csv = "Aportante;Monto\r\nCámara;1.500,50\r\nTotal;1.500,50\r\n".getBytes(Charset.forName(encoding));
 
-        Result result = pasted.importFile(CASH, rows("[]"), new UploadedFile("aportes.csv", csv), Set.of());
+        Result result =
+                pasted.importFile(CASH, rows("[]"), new UploadedFile("aportes.csv", csv), Set.of(), Reading.AUTOMATIC);
 
         assertThat(result.rows()).isEqualTo(rows("[{'contributor':'Cámara','amount':1500.5,'currency':'COP'}]"));
         assertThat(report(result)).contains("«Total»");
@@ -346,7 +351,8 @@ class PastedRowsTest {
 
     @Test
     void aWorkbookMayHaveACoverAnIndentedTableAndStoredDates() throws IOException {
-        Result result = pasted.importFile(SCHEDULE, rows("[]"), new UploadedFile("plan.xls", workbook()), Set.of());
+        Result result = pasted.importFile(
+                SCHEDULE, rows("[]"), new UploadedFile("plan.xls", workbook()), Set.of(), Reading.AUTOMATIC);
 
         assertThat(result.rows()).isEqualTo(rows("[{'activity':'Taller','start':'2027-02-01'}]"));
         assertThat(report(result)).contains("«Portada»");
@@ -363,7 +369,8 @@ class PastedRowsTest {
         }
         Mutator.check(
                 it -> it.file(file),
-                it -> pasted.importFile(SCHEDULE, rows("[]"), new UploadedFile("plan.xls", it), Set.of()));
+                it -> pasted.importFile(
+                        SCHEDULE, rows("[]"), new UploadedFile("plan.xls", it), Set.of(), Reading.AUTOMATIC));
     }
 
     @Test
@@ -412,13 +419,18 @@ class PastedRowsTest {
     @Test
     void aFileCanBeReadAgainWithChosenColumnsThatReplaceValues() throws IOException {
         ArrayNode before = rows("[{'activity':'Taller','end':'2027-09-09'}]");
-        Result first = pasted.importFile(SCHEDULE, before, new UploadedFile("plan.xls", workbook()), Set.of());
+        Result first = pasted.importFile(
+                SCHEDULE, before, new UploadedFile("plan.xls", workbook()), Set.of(), Reading.AUTOMATIC);
         List<String> keys = first.source().columns().stream()
                 .map(it -> it.key().replace("start", "end"))
                 .toList();
 
-        Result again = pasted.paste(
-                SCHEDULE, before, first.source().text(), null, Set.of(), new Reading(keys, true, true, Answers.NONE));
+        Result again = pasted.importFile(
+                SCHEDULE,
+                before,
+                new UploadedFile("plan.xls", workbook()),
+                Set.of(),
+                new Reading(keys, true, Answers.NONE));
 
         assertThat(again.rows()).isEqualTo(rows("[{'activity':'Taller','end':'2027-02-01'}]"));
     }
@@ -460,13 +472,14 @@ class PastedRowsTest {
         UploadedFile file =
                 new UploadedFile("aportes.tsv", text.translateEscapes().getBytes(StandardCharsets.UTF_8));
 
-        for (Result open : List.of(
-                paste(CASH, "[]", text.translateEscapes()), pasted.importFile(CASH, rows("[]"), file, Set.of()))) {
+        for (Function<Reading, Result> source : List.<Function<Reading, Result>>of(
+                it -> pasted.paste(CASH, rows("[]"), text.translateEscapes(), null, Set.of(), it), cashFrom(file))) {
+            Result open = source.apply(Reading.AUTOMATIC);
             assertThat(open.rows()).isEmpty();
             assertThat(open.source().openQuestions())
                     .extracting(PasteSource.PasteQuestion::key)
                     .containsExactly(key);
-            assertThat(values(answered(open, key, answer), field)).containsExactly(value);
+            assertThat(values(answered(source, key, answer), field)).containsExactly(value);
         }
     }
 
@@ -477,11 +490,12 @@ class PastedRowsTest {
                 .row("Aportes", "Alcaldía", LocalDate.of(2026, 5, 3))
                 .row("Aportes", "Cámara", "25/03/2026");
 
-        Result open = pasted.importFile(CASH, rows("[]"), UploadedFile.of(workbook.file()), Set.of());
+        Function<Reading, Result> source = cashFrom(UploadedFile.of(workbook.file()));
+        Result open = source.apply(Reading.AUTOMATIC);
 
         assertThat(open.rows()).isEmpty();
-        assertThat(answered(open, "convertedDates.B", "").rows()).isEmpty();
-        assertThat(values(answered(open, "convertedDates.B", "SWAPPED"), "from"))
+        assertThat(answered(source, "convertedDates.B", "").rows()).isEmpty();
+        assertThat(values(answered(source, "convertedDates.B", "SWAPPED"), "from"))
                 .containsExactly("2026-03-05", "2026-03-25");
     }
 
@@ -495,12 +509,13 @@ class PastedRowsTest {
                 .row("Aportes", "Cámara", new TestWorkbook.StruckOut(700))
                 .row("Aportes", "SENA", 900);
 
-        Result open = pasted.importFile(CASH, rows("[]"), UploadedFile.of(workbook.file()), Set.of());
+        Function<Reading, Result> source = cashFrom(UploadedFile.of(workbook.file()));
+        Result open = source.apply(Reading.AUTOMATIC);
 
         assertThat(open.rows()).isEmpty();
         assertThat(open.source().openQuestions()).singleElement().satisfies(question -> {
             assertThat(question.text()).contains("Cámara", "tachado");
-            assertThat(String.join(" ", values(answered(open, question.key(), answer), "contributor")))
+            assertThat(String.join(" ", values(answered(source, question.key(), answer), "contributor")))
                     .isEqualTo(contributors);
         });
     }
@@ -512,10 +527,11 @@ class PastedRowsTest {
                 .collect(Collectors.joining());
         byte[] file = (lines + "\nNota: cifras en millones").getBytes(StandardCharsets.UTF_8);
 
-        Result open = pasted.importFile(CASH, rows("[]"), new UploadedFile("aportes.tsv", file), Set.of());
+        Function<Reading, Result> source = cashFrom(new UploadedFile("aportes.tsv", file));
+        Result open = source.apply(Reading.AUTOMATIC);
 
         assertThat(open.rows()).isEmpty();
-        assertThat(values(answered(open, "scale.C", "MILLIONS"), "amount"))
+        assertThat(values(answered(source, "scale.C", "MILLIONS"), "amount"))
                 .hasSize(25)
                 .containsOnly("5000000");
     }
@@ -524,10 +540,9 @@ class PastedRowsTest {
     void anEmptyRowOfAFileKeepsItsPlaceAfterAQuestion() {
         ArrayNode before = rows("[{'contributor':'Alcaldía'},{'contributor':'Cámara'},{'contributor':'SENA'}]");
         byte[] file = "Monto (millones)\tMoneda\n5\tCOP\n\n9\tCOP".getBytes(StandardCharsets.UTF_8);
-        Result open = pasted.importFile(CASH, before, new UploadedFile("aportes.tsv", file), Set.of());
-        Reading reading = new Reading(List.of(), true, false, Answers.NONE.with("scale.A", "MILLIONS"));
+        Reading reading = new Reading(List.of(), false, Answers.NONE.with("scale.A", "MILLIONS"));
 
-        Result result = pasted.paste(CASH, before, open.source().text(), null, Set.of(), reading);
+        Result result = pasted.importFile(CASH, before, new UploadedFile("aportes.tsv", file), Set.of(), reading);
 
         assertThat(values(result, "amount")).containsExactly("5000000", "", "9000000");
     }
@@ -552,9 +567,12 @@ class PastedRowsTest {
         assertThat(values(result, "from")).containsExactly("2026-03-05");
     }
 
-    private Result answered(Result open, String key, String answer) {
-        Reading reading = new Reading(List.of(), open.source().headed(), false, Answers.NONE.with(key, answer));
-        return pasted.paste(CASH, rows("[]"), open.source().text(), null, Set.of(), reading);
+    private Function<Reading, Result> cashFrom(UploadedFile file) {
+        return it -> pasted.importFile(CASH, rows("[]"), file, Set.of(), it);
+    }
+
+    private static Result answered(Function<Reading, Result> source, String key, String answer) {
+        return source.apply(new Reading(List.of(), false, Answers.NONE.with(key, answer)));
     }
 
     private Result paste(FormField list, String rows, String text) {

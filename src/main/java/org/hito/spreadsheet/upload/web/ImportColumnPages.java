@@ -3,12 +3,13 @@ package org.hito.spreadsheet.upload.web;
 import jakarta.servlet.http.HttpServletResponse;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import org.hito.command.NotACommand;
 import org.hito.platform.Ids;
 import org.hito.platform.past.TodayOnly;
+import org.hito.platform.problem.NotFound;
 import org.hito.platform.problem.ProblemException;
 import org.hito.spreadsheet.mapping.Answers;
 import org.hito.spreadsheet.mapping.ColumnGroup;
@@ -108,7 +109,8 @@ class ImportColumnPages {
     }
 
     private Importer importerOf(UUID upload) {
-        return Objects.requireNonNull(importers.get(store.importer(upload)));
+        return Optional.ofNullable(importers.get(store.importer(upload)))
+                .orElseThrow(() -> new NotFound("problem.import-not-found"));
     }
 
     private static String show(Importer importer, Upload upload, boolean submitted, Model model) {
