@@ -25,16 +25,20 @@ document.addEventListener("paste", (event) => {
 function tablesOf(clipboard) {
   const { body } = new DOMParser().parseFromString(clipboard.getData("text/html"), "text/html");
   const cells = [...body.querySelectorAll("td, th")];
-  if (!cells.some((it) => it.rowSpan > 1 || it.colSpan > 1 || it.querySelector("p + p, div + div, li, br"))) {
+  if (!cells.some((it) => (it.rowSpan * it.colSpan > 1 && !overflows(it)) || it.querySelector("p + p, div + div, li, br"))) {
     return undefined;
   }
   body.querySelectorAll("style, script, svg").forEach((it) => it.remove());
   for (const element of body.querySelectorAll("*")) {
-    // With this style, Excel marks a span that is no merged cell.
-    const isNeeded = (name) => SPANS.has(name) || (name === "style" && element.getAttribute(name).includes("mso-ignore"));
+    const isNeeded = (name) => SPANS.has(name) || (name === "style" && overflows(element));
     element.getAttributeNames().forEach((name) => isNeeded(name) || element.removeAttribute(name));
   }
   return `<div>${body.innerHTML}</div>`;
+}
+
+/** Excel marks a span that only gives a long text room, and is no merged cell. */
+function overflows(cell) {
+  return cell.getAttribute("style")?.includes("mso-ignore");
 }
 
 /** Paragraphs and Word's bullets stay in a field for longer texts. A table's column goes down the rows. */

@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.hito.browser.Visitor.Screen;
+import org.hito.council.rule.Vote;
 import org.hito.creation.phase.CreationFixture;
 import org.hito.testing.As;
 import org.hito.testing.AtDepth;
@@ -103,6 +104,10 @@ class PlanImportIT {
 
     private Visitor planning(Screen screen) {
         CreationFixture.Stage stage = creation.registered();
+        for (int milestone = 1; milestone <= 2; milestone++) {
+            creation.completeAllSteps(stage);
+            creation.council(stage, Vote.APPROVE);
+        }
         Visitor director =
                 Visitor.withSession(port, screen, as.cookie(stage.director()).getValue());
         return director.open("/initiatives/" + stage.initiative() + "/steps/plan-actions/draft");

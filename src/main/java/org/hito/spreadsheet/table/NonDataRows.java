@@ -27,6 +27,9 @@ final class NonDataRows {
     private static final Pattern SENTENCE_END = Pattern.compile(" (\\p{Ll}{5,}|\\d{4})\\.$");
     private static final int WORDS_IN_SENTENCE = 6;
 
+    /** It surrounds a table that was copied from a chat. */
+    private static final String CODE_FENCE = "```";
+
     private NonDataRows() {}
 
     /** A firm may be called Total. Its row has a tax id, an address or words, while a total has numbers and perhaps their unit. */
@@ -49,7 +52,9 @@ final class NonDataRows {
         boolean across = width - first > 1
                 && row.typed(width - 1).copy()
                 && row.cell(width - 1).equals(row.cell(first));
-        return (across || isLabelledNote(row)) && row.hasOwnValue(first) && row.filled() == 1;
+        return (across || isLabelledNote(row) || row.words().startsWith(CODE_FENCE))
+                && row.hasOwnValue(first)
+                && row.filled() == 1;
     }
 
     static boolean isLabelledNote(Line row) {

@@ -2,12 +2,16 @@ package org.hito.workflow.paste;
 
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.hito.spreadsheet.mapping.Answers;
 import org.hito.spreadsheet.mapping.Message;
 import org.hito.spreadsheet.mapping.Question;
+import org.hito.spreadsheet.table.Cell;
 import org.hito.spreadsheet.table.Grid;
 import org.hito.spreadsheet.table.IgnoredPart;
 import org.hito.spreadsheet.table.Sheet;
@@ -54,7 +58,7 @@ final class PastedTable {
                 sheet.headingRows().forEach(it -> report.addRow("paste.heading", it, it.words()));
             }
         } else {
-            sheet = grid.rows().size() > SHORT ? sheet : withAllRows(sheet, grid.rows());
+            sheet = withoutHeadings(sheet, grid.rows());
             if (sheet.header().size() > 1 && answers.headingRow() == null) {
                 report.add("paste.no-headings");
             }
@@ -131,20 +135,42 @@ final class PastedTable {
         return grid.rows().subList(0, Math.min(grid.rows().size(), Sheet.MOST_TITLES));
     }
 
-    /** Only a text that is merged across all columns is certainly no row. */
-    private static Sheet withAllRows(Sheet sheet, List<Sheet.Line> rows) {
-        int width = rows.stream().mapToInt(Sheet.Line::width).max().orElse(0);
+    /** A title that is merged across the table is no row, and a column that only widens its neighbour is no column. */
+    private static Sheet withoutHeadings(Sheet sheet, List<Sheet.Line> rows) {
         List<IgnoredPart> left = new ArrayList<>(sheet.left());
-        left.removeIf(it -> it.kind() == IgnoredPart.Kind.TOTAL || it.kind() == IgnoredPart.Kind.FOOTNOTE);
-        List<Sheet.Line> data = new ArrayList<>();
-        List<Sheet.Line> skipped = new ArrayList<>();
-        for (Sheet.Line row : rows) {
-            boolean across = row.filled() == 1
-                    && row.typed(width - 1).copy()
-                    && row.cells().stream().distinct().count() == 1;
-            (across ? skipped : data).add(row);
+        List<Sheet.Line> skipped = new ArrayList<>(sheet.skipped());
+        if (rows.size() <= SHORT) {
+            left.removeIf(it -> it.kind() == IgnoredPart.Kind.TOTAL || it.kind() == IgnoredPart.Kind.FOOTNOTE);
+            skipped.clear();
         }
-        skipped.forEach(it -> left.add(IgnoredPart.line(IgnoredPart.Kind.FOOTNOTE, it)));
-        return new Sheet(sheet.name(), Collections.nCopies(width, ""), List.of(), data, left, skipped);
+        int width = rows.stream().mapToInt(Sheet.Line::width).max().orElse(0);
+        boolean severalColumns = rows.stream().anyMatch(it -> it.filled() > 1);
+        Set<Sheet.Line> notes = new HashSet<>(skipped);
+        List<Sheet.Line> data = new ArrayList<>();
+        for (Sheet.Line row : rows.stream().filter(it -> !notes.contains(it)).toList()) {
+            if (severalColumns && row.typed(width - 1).copy() && new HashSet<>(row.cells()).size() == 1) {
+                skipped.add(row);
+                left.add(IgnoredPart.line(IgnoredPart.Kind.FOOTNOTE, row));
+            } else {
+                data.add(row);
+            }
+        }
+        List<Integer> columns = IntStream.range(0, width)
+                .filter(it -> !onlyWidens(data, it))
+                .boxed()
+                .toList();
+        List<Sheet.Line> lines = data.stream()
+                .map(row -> Sheet.Line.of(
+                        row.number(), columns.stream().map(row::stored).toList(), row.struckOut(), row.commented()))
+                .toList();
+        return new Sheet(sheet.name(), Collections.nCopies(columns.size(), ""), List.of(), lines, left, skipped);
+    }
+
+    private static boolean onlyWidens(List<Sheet.Line> rows, int column) {
+        List<Cell> cells = rows.stream()
+                .map(it -> it.typed(column))
+                .filter(it -> !it.blank())
+                .toList();
+        return !cells.isEmpty() && cells.stream().allMatch(Cell::copy);
     }
 }

@@ -184,6 +184,26 @@ class PastedPlansTest {
     }
 
     @Test
+    void withoutHeadingsAMergedTitleIsNoRowAndAWidenedCellIsOneColumn() {
+        Result result = read(Way.PASTED, """
+                <table><tr><td colspan=4>PLAN 2027
+                <tr><td>Innovación<td colspan=2>Taller<td>Informe
+                <tr><td>Innovación<td colspan=2>Feria<td>Catálogo</table>
+                """, Map.of());
+
+        assertThat(rows(result, "action", "deliverable")).containsExactly("Taller|Informe", "Feria|Catálogo");
+        assertThat(report(result)).contains("«PLAN 2027»");
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void theFenceAroundATableFromAChatIsNoRow(Way way) {
+        Result result = read(way, "```tsv\nActividad\tResponsable\nFeria\tAna\n```", Map.of());
+
+        assertThat(rows(result, "action", "owner")).containsExactly("Feria|Ana");
+    }
+
+    @Test
     void theMonthsOfATimelineMayStandBesideTheHeadings() {
         Result result = read(Way.PASTED, "Actividad\tResponsable\t1\t2\t3\t4\nFeria\tAna\t\tx\tx", Map.of());
 
