@@ -52,7 +52,7 @@ final class FormQuestions {
             case SEPARATOR -> {}
             case TEXT -> blocks.add(new Block.Paragraph(Block.Style.NOTE, Markdown.plain(field.text())));
             case GROUP -> addGroup(field, level);
-            case LIST -> addList(field, level);
+            case LIST -> addList(field, level, field.label(), "");
             default -> addQuestion(field);
         }
     }
@@ -88,7 +88,12 @@ final class FormQuestions {
                         introduction.stream().filter(this::isAsked).map(it -> Markdown.plain(it.text())))
                 .collect(Collectors.joining("\n"))
                 .strip();
-        boolean repeatsItsQuestion =
+        if (!group.label().isBlank() && group.children().size() == introduction.size() + 1
+ && group.children().getLast().type() == FieldType.LIST) {
+ addList(group.children().getLast(), level, group.label(), hint);
+ return;
+}
+boolean repeatsItsQuestion =
                 inputs.size() == 1 && inputs.get(0).label().equals(group.label()) && hint.isEmpty();
         boolean hasHeading = !group.label().isBlank() && !repeatsItsQuestion;
         if (hasHeading) {
@@ -99,11 +104,10 @@ final class FormQuestions {
         group.children().stream().skip(introduction.size()).forEach(it -> add(it, hasHeading ? level + 1 : level));
     }
 
-    private void addList(FormField list, int level) {
-        String note = Stream.concat(Stream.of(hints.of(list)), hints.ofColumns(list).stream())
-                .collect(Collectors.joining("\n"));
-        addHeading(level, texts.label(list), note.strip());
-        ListTable table = new ListTable(nextCode(), list, list.valueIn(form.answers()), cells);
+    private void addList(FormField list, int level, String title, String hint) {
+ListTable table = new ListTable(nextCode(), list, list.valueIn(form.answers()), cells);
+String note = Stream.concat(Stream.of(hint, hints.of(list)), hints.ofColumns(table.columns()).stream()).collect(Collectors.joining("\n"));
+addHeading(level, texts.label(list, title), note.strip());
         lists.add(table.exported());
         blocks.add(table.block(form.finished()));
     }
@@ -121,7 +125,7 @@ final class FormQuestions {
             blocks.removeLast();
         }
         int lines = field.type() == FieldType.TEXTAREA && !form.finished() ? LINES_FOR_PROSE : 1;
-        items.add(new Block.Question(code, texts.label(field), hints.of(field), answer, lines));
+        items.add(new Block.Question(code, texts.label(field, field.label()), hints.of(field), answer, lines));
         blocks.add(new Block.Questions(items));
     }
 

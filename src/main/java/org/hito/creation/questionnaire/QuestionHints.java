@@ -23,13 +23,13 @@ final class QuestionHints {
 
     /** Empty if there is nothing to say. */
     String of(FormField field) {
-        return sentences(condition(field), field.help(), format(field));
+        return sentences(condition(field), field.type() == FieldType.FILES ? "" : field.help(), format(field));
     }
 
     /** A line for each column of a list about which there is something to say. A cell has no room for choices, so they are here. */
-    List<String> ofColumns(FormField list) {
+    List<String> ofColumns(List<FormField> columns) {
         List<String> lines = new ArrayList<>();
-        for (FormField column : ListTable.columns(list)) {
+        for (FormField column : columns) {
             List<String> choices =
                     texts.choices(column).stream().map(FormOption::label).toList();
             boolean listed = !choices.isEmpty() && choices.size() <= AnswerCells.MOST_CHOICES;
@@ -39,7 +39,7 @@ final class QuestionHints {
                 lines.add("• " + column.label() + " — " + hint);
             }
         }
-        List<String> optional = ListTable.columns(list).stream()
+        List<String> optional = columns.stream()
                 .filter(FormField::optional)
                 .map(FormField::label)
                 .toList();

@@ -15,8 +15,7 @@ record QuestionnaireTexts(MessageSource messages, Locale language) {
     }
 
     /** The label of a question, which says if it is optional. */
-    String label(FormField field) {
-        return field.optional() ? field.label() + " " + of("form.optional") : field.label();
+    String label(FormField field, String title) { return field.optional() ? title + " " + of("form.optional") : title;
     }
 
     QuestionnaireExport.Field exported(FormField field) {
