@@ -6,6 +6,7 @@ import com.microsoft.playwright.Locator;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.List;
+import java.util.UUID;
 import org.dhatim.fastexcel.Workbook;
 import org.dhatim.fastexcel.Worksheet;
 import org.hito.browser.Visitor.Screen;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.web.server.LocalServerPort;
+import org.springframework.jdbc.core.simple.JdbcClient;
 
 /** A file is imported into a form's list in a browser with script. */
 @BrowserTest
@@ -36,6 +38,9 @@ class ListImportIT {
 
     @Autowired
     CreationFixture creation;
+
+    @Autowired
+    JdbcClient jdbc;
 
     private Visitor director;
 
@@ -107,6 +112,21 @@ class ListImportIT {
         director.press(".hf-questions button");
 
         assertThat(values("published")).containsExactly("2025-03-04");
+    }
+
+    @Test
+    void aFileThatIsNoLongerKeptIsAskedForAgain() {
+        director.choose(FILE, "estudios.csv", "Título;Fecha\nCenso;3/4/2025\n");
+        director.press(IMPORT);
+        jdbc.sql("DELETE FROM spreadsheet_upload WHERE id = ?")
+                .param(UUID.fromString(director.page.inputValue("[name='_upload.analyses']")))
+                .update();
+
+        director.page.selectOption("[name='_answer.analyses.dateOrder']", "MDY");
+        director.press(".hf-questions button");
+
+        assertThat(director.page.innerText(".hf-report")).contains("Elíjalo de nuevo");
+        assertThat(values("title")).doesNotContain("Censo");
     }
 
     private List<String> values(String key) {

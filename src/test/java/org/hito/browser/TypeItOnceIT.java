@@ -103,8 +103,8 @@ class TypeItOnceIT {
             paste(
                     "actors[0].name",
                     cells(200, it -> List.of("Taller " + (it + 1), "Pyme", "Bello", "Maquinaria", "Sí")));
-            assertThat(director.page.locator(".hf-question").innerText()).contains("«Pyme»", "200 filas");
-            director.page.selectOption(".hf-question select", "FIRM");
+            assertThat(director.page.locator(".hf-questions").innerText()).contains("«Pyme»", "200 filas");
+            director.page.selectOption(".hf-questions select", "FIRM");
             director.press(".hf-questions button");
 
             moveTo("actors[199]", 1);
