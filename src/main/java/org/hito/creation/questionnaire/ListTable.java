@@ -56,19 +56,21 @@ final class ListTable {
                 code,
                 texts.exported(list),
                 columns.stream().map(texts::exported).toList(),
-                RowNames.field(list).map(FormField::path).orElse(""),
+                RowNames.caption(list).map(FormField::path).orElse(""),
                 rows);
     }
 
     /** The fields of a row, also those inside its groups. */
-    static List<FormField> columns(FormField list) {
+    private static List<FormField> columns(FormField list) {
         return list.children().stream()
                 .flatMap(it -> it.type() == FieldType.GROUP ? columns(it).stream() : Stream.of(it))
                 .filter(FormField::hasKey)
                 .toList();
     }
 
-    QuestionnaireExport.Table exported() {
+    List<FormField> columns() { return columns; }
+
+QuestionnaireExport.Table exported() {
         return exported;
     }
 

@@ -1,5 +1,8 @@
 package org.hito.creation.questionnaire;
 
+import org.hito.form.FieldType;
+
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;

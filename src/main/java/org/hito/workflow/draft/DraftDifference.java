@@ -140,7 +140,7 @@ public record DraftDifference(
     }
 
     private static String name(Cell list, ObjectNode row, int number) {
-        return RowNames.field(list.field())
+        return RowNames.caption(list.field())
                 .map(it -> StringUtils.abbreviate(row.path(it.key()).asString(""), "…", LONGEST_NAME))
                 .filter(it -> !it.isBlank())
                 .orElse(String.valueOf(number));

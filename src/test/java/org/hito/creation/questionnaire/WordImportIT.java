@@ -130,14 +130,14 @@ class WordImportIT {
                 .cell(actors, 0, heading(file, actors, 0), "Alcaldía de Neiva")
                 .cell(actors, 0, heading(file, actors, 1), "PUBLIC_LOCAL")
                 .cell(actors, 0, "Tamaño", "Grande")
-                .addParagraph("Falta hablar con el gremio")
+                .cell(actors, 1, heading(file, actors, 0), "Los Pinos").cell(actors, 1, heading(file, actors, 1), "Parroquia").addParagraph("Falta hablar con el gremio")
                 .save()));
 
         assertThat(unread(result))
-                .hasSize(4)
-                .contains("NOT_UNDERSTOOD bastantes", "NOT_ASKED Grande", "OUTSIDE_ANSWERS Falta hablar con el gremio")
+                .hasSize(5).contains("CHOICE_IN_DOUBT Parroquia", "NOT_UNDERSTOOD bastantes", "NOT_ASKED Grande", "OUTSIDE_ANSWERS Falta hablar con el gremio")
                 .anyMatch(it -> it.startsWith("NOT_UNDERSTOOD X ☐ Alta"));
         assertThat(team.data("assess-environment").path("firmCount").asInt()).isEqualTo(40);
+assertThat(api.page(stage.director(), team.home() + "/steps/identify-actors/draft")).contains("Los Pinos", "Parroquia");
     }
 
     @Test

@@ -28,7 +28,7 @@ class ImportTargets {
     sealed interface Target {}
 
     /** @param save merges the input into the draft */
-    record Writable(PreparedForm form, Draft draft, boolean correction, String url, Consumer<DraftInput> save)
+    record Writable(String title, PreparedForm form, Draft draft, boolean correction, String url, Consumer<DraftInput> save)
             implements Target {}
 
     record Closed(ProblemException reason) implements Target {}
@@ -76,7 +76,7 @@ class ImportTargets {
         return Stream.ofNullable(step.step().state().isFinished() ? step.step().lastDone() : null)
                 .flatMap(task -> offers.stream().flatMap(it -> it.page(task.facts()).stream()))
                 .findFirst()
-                .<Target>map(page -> correction(corrections.form(initiative.id(), form), page))
+                .<Target>map(page -> correction(step, corrections.form(initiative.id(), form), page))
                 .orElse(new Closed(denial));
     }
 
@@ -86,12 +86,10 @@ class ImportTargets {
             return new Closed(StateConflict.harmless("word-import.task-taken"));
         }
         StepDraft draft = drafts.read(step);
-        return new Writable(
-                draft.form(), draft.draft(), false, step.step().path(), input -> stepDrafts.save(draft, input));
+        return new Writable(step.title(), draft.form(), draft.draft(), false, step.step().path(), input -> stepDrafts.save(draft, input));
     }
 
-    private Writable correction(PreparedForm form, String page) {
-        return new Writable(
+    private Writable correction(TeamStep step, PreparedForm form, String page) { return new Writable(step.title(), 
                 form, correctionDrafts.current(form), true, page, input -> correctionDrafts.adopt(form, input));
     }
 }

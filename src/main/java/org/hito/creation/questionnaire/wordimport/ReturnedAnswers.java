@@ -203,13 +203,16 @@ final class ReturnedAnswers {
                 .allMatch(it -> FormVersion.isSame(then.path(it.key()), today.path(it.key())));
     }
 
-    /** A new row's id follows from its name, so that a file that comes back twice does not add it twice. */
+    /**
+ * A new row's id follows from its name, so that a file that comes back twice does not add it twice. Where different
+ * rows often have one name, as an organisation's commitments do, it follows from the whole row.
+ */
     private void identifyNewRows(FormField list, List<ObjectNode> rows, List<ObjectNode> before) {
         Set<String> taken = before.stream().map(RowIds::of).collect(Collectors.toCollection(HashSet::new));
         List<ObjectNode> today = RowIds.rows(list.valueIn(current));
         for (ObjectNode row : rows) {
             if (RowIds.of(row).isEmpty()) {
-                String name = RowNames.field(list)
+                String name = RowNames.caption(list).filter(it -> !it.isReference() && (!it.holdsOrganisation() || list.listsParticipants()))
                         .map(it -> RowNames.normalised(it, row.path(it.key())))
                         .filter(it -> !it.isEmpty())
                         .orElseGet(row::toString);

@@ -1,5 +1,8 @@
 package org.hito.creation.questionnaire.wordimport;
 
+import org.hito.command.FormVersion;
+
+
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
@@ -64,7 +67,7 @@ final class ReturnedValues {
                 pasted.read(parent, holders.stream().map(rows::get).toList());
         holders.forEach(it -> read.put(it, results.get(read.size())));
         entries.forEach(
-                it -> write(it, Objects.requireNonNull(marks.get(it)), Objects.requireNonNull(read.get(it.holder()))));
+                it -> write(it, Objects.requireNonNull(marks.get(it)), Objects.requireNonNull(read.get(it.holder())), parent.type() == FieldType.LIST));
         // An amount can name the currency of its row.
         read.forEach((holder, row) -> row.values().forEachEntry((key, value) -> {
             if (entries.stream()
@@ -87,11 +90,17 @@ final class ReturnedValues {
                 splits ? entry.text().replace(';', '\n') : entry.text(), entry.printed(), choices, several);
     }
 
-    private void write(Entry entry, MarkedChoices marks, PastedCells.Read read) {
+    private void write(Entry entry, MarkedChoices marks, PastedCells.Read read, boolean inList) {
         FormField field = entry.field();
         JsonNode typed = read.values().path(field.key());
         String notTaken = read.notTaken().get(field);
-        if (notTaken != null) {
+        if (notTaken != null && inList && marks.chosen().isEmpty() && typed.isMissingNode() && field.isUnknownChoice(StringNode.valueOf(notTaken)) && FormVersion.isEmpty(entry.holder().path(field.key()))) {
+ // As after a paste, the list asks what the word means.
+ entry.holder().put(field.key(), notTaken);
+ unread.add(UnreadReason.CHOICE_IN_DOUBT, entry.place(), notTaken);
+ return;
+}
+if (notTaken != null) {
             unread.add(UnreadReason.NOT_UNDERSTOOD, entry.place(), notTaken);
         }
         List<JsonNode> values = new ArrayList<>();

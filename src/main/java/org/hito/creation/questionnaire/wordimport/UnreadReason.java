@@ -11,7 +11,8 @@ public enum UnreadReason {
     UNKNOWN_COLUMN,
     SECOND_ANSWER,
     NOT_UNDERSTOOD,
-    NOT_ASKED,
+    CHOICE_IN_DOUBT,
+NOT_ASKED,
     NOT_WRITABLE,
     NO_ROOM,
     STEP_CLOSED

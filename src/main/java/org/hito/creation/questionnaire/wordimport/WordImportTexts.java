@@ -69,7 +69,7 @@ class WordImportTexts {
     private String words(FormSchema schema, DraftDifference difference, JsonNode value, FormDocuments files) {
         FormField field = difference.field();
         if (difference.kind() == DraftDifference.Kind.ROWS_MOVED
-                && RowNames.field(field).orElse(null) instanceof FormField name) {
+                && RowNames.caption(field).orElse(null) instanceof FormField name) {
             return value.valueStream()
                     .map(it -> it.path(name.key()).asString(""))
                     .collect(Collectors.joining("\n"));

@@ -152,7 +152,7 @@ public class WordImports {
                     changes.addAll(0, texts.changes(step.form(), target.form().schema(), differences));
                     if (!differences.isEmpty()) {
                         written.addFirst(
-                                new WordImport.Step(step.form(), exported.title(), target.correction(), target.url()));
+                                new WordImport.Step(step.form(), target.title(), target.correction(), target.url()));
                     }
                 }
             }
