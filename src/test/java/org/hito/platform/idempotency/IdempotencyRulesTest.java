@@ -54,6 +54,7 @@ class IdempotencyRulesTest {
             "Reason.url",
             "PublicPage.joinUrl",
             "Rescheduled.url",
+            "Step.url",
             "Submission.url",
             "WebhookChange.url",
             "WebhookRequest.url",
