@@ -22,6 +22,7 @@ import org.hito.identity.person.AccountAddresses;
 import org.hito.identity.person.PersonRules;
 import org.hito.platform.problem.InvalidData;
 import org.hito.platform.text.NameNormaliser;
+import org.hito.spreadsheet.mapping.ChoiceWords;
 import org.hito.spreadsheet.mapping.ImportField;
 import org.hito.spreadsheet.mapping.ImportWarning;
 import org.hito.spreadsheet.mapping.MappedSheet;
@@ -30,7 +31,6 @@ import org.hito.spreadsheet.mapping.Message;
 import org.hito.spreadsheet.mapping.ProblemGroup;
 import org.hito.spreadsheet.mapping.Remark;
 import org.hito.spreadsheet.mapping.RowRanges;
-import org.hito.spreadsheet.mapping.Vocabulary;
 import org.hito.spreadsheet.table.IgnoredPart;
 import org.hito.spreadsheet.upload.Upload;
 import org.springframework.context.MessageSource;
@@ -44,7 +44,7 @@ class InvitationListValidator {
 
     private final PersonRules rules;
     private final MessageSource texts;
-    private final Vocabulary<Role> roleWords;
+    private final ChoiceWords roleWords;
     private final InvitationRules invitations;
     private final AccountAddresses addresses;
 
@@ -52,7 +52,7 @@ class InvitationListValidator {
             PersonRules rules, MessageSource texts, InvitationRules invitations, AccountAddresses addresses) {
         this.rules = rules;
         this.texts = texts;
-        this.roleWords = Vocabulary.of(texts, Role.class);
+        this.roleWords = ChoiceWords.of(texts, Role.class);
         this.invitations = invitations;
         this.addresses = addresses;
     }
@@ -191,7 +191,7 @@ class InvitationListValidator {
     private Set<Role> roles(PersonRow row, PersonRules.Check check) {
         Set<Role> roles = EnumSet.noneOf(Role.class);
         for (String written : row.roles()) {
-            Role role = roleWords.find(written);
+            Role role = roleWords.find(written, Role.class);
             if (role == null) {
                 check.refuse("roles", "unknown", written);
             } else {

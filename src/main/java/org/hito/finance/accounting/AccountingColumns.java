@@ -8,6 +8,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.hito.platform.text.NameNormaliser;
 import org.hito.spreadsheet.mapping.Answers;
+import org.hito.spreadsheet.mapping.ChoiceWords;
 import org.hito.spreadsheet.mapping.ColumnChoice;
 import org.hito.spreadsheet.mapping.ImportTarget;
 import org.hito.spreadsheet.mapping.Vocabulary;
@@ -41,10 +42,9 @@ final class AccountingColumns {
     private final Sheet sheet;
     private final List<@Nullable String> recognised;
     private final Vocabulary<AccountingField> lesserHeadings;
-    private final Vocabulary<EntrySide> sides;
+    private final ChoiceWords sides;
 
-    AccountingColumns(
-            ImportTarget target, Sheet sheet, Vocabulary<AccountingField> lesserHeadings, Vocabulary<EntrySide> sides) {
+    AccountingColumns(ImportTarget target, Sheet sheet, Vocabulary<AccountingField> lesserHeadings, ChoiceWords sides) {
         this.sheet = sheet;
         this.recognised = target.recognise(sheet);
         this.lesserHeadings = lesserHeadings;
@@ -127,7 +127,7 @@ final class AccountingColumns {
             case TYPE ->
                 named
                         && has(AccountingField.AMOUNT)
-                        && (values(column).allMatch(it -> sides.find(it) != null)
+                        && (values(column).allMatch(it -> sides.find(it).isPresent())
                                 || values(column).map(NameNormaliser::of).anyMatch(DEBIT_OR_CREDIT.asMatchPredicate()));
             case CURRENCY -> values(column).allMatch(CURRENCY_CODE.asMatchPredicate());
             case DEBIT, CREDIT -> named && AccountingField.AMOUNTS.stream().noneMatch(this::has);

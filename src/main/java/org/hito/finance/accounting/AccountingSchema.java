@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.hito.spreadsheet.mapping.Answers;
+import org.hito.spreadsheet.mapping.ChoiceWords;
 import org.hito.spreadsheet.mapping.ColumnChoice;
 import org.hito.spreadsheet.mapping.ImportSchema;
 import org.hito.spreadsheet.mapping.ImportTarget;
@@ -45,8 +46,8 @@ final class AccountingSchema implements ImportSchema {
 
     private final FundingSourceMatcher fundingSourceMatcher;
     private final ImportTarget target;
-    private final Vocabulary<EntrySide> sides;
-    private final Vocabulary<ExpenseCategory> categories;
+    private final ChoiceWords sides;
+    private final ChoiceWords categories;
 
     private final Vocabulary<AccountingField> lesserHeadings = new Vocabulary<>();
     private final boolean inWorkbook;
@@ -64,8 +65,8 @@ final class AccountingSchema implements ImportSchema {
                 Message.of("ledger.title"),
                 Stream.of(AccountingField.values()).map(AccountingField::field).toList(),
                 Vocabulary.of(texts, AccountingField.class).map(AccountingField::name));
-        this.sides = Vocabulary.of(texts, EntrySide.class);
-        this.categories = Vocabulary.of(texts, ExpenseCategory.class);
+        this.sides = ChoiceWords.of(texts, EntrySide.class);
+        this.categories = ChoiceWords.of(texts, ExpenseCategory.class);
     }
 
     /** The questions and the rows of one mapping share a reading, because it compares all rows with each other. */
@@ -84,12 +85,12 @@ final class AccountingSchema implements ImportSchema {
 
     @Nullable
     EntrySide side(String written) {
-        return sides.find(written);
+        return sides.find(written, EntrySide.class);
     }
 
     @Nullable
     ExpenseCategory category(String written) {
-        return categories.find(written);
+        return categories.find(written, ExpenseCategory.class);
     }
 
     @Override

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import org.hito.annulment.batch.ImportItem;
 import org.hito.finance.accounting.AccountingReport;
@@ -22,9 +23,11 @@ import org.hito.finance.ledger.Spendings;
 import org.hito.organisation.register.ParticipantRegister;
 import org.hito.platform.text.NameNormaliser;
 import org.hito.project.register.Projects;
+import org.hito.spreadsheet.mapping.ChoiceWords;
 import org.hito.spreadsheet.mapping.MappedSheet;
 import org.hito.spreadsheet.mapping.Message;
 import org.hito.spreadsheet.mapping.Vocabulary;
+import org.hito.spreadsheet.table.NamedCurrency;
 import org.hito.spreadsheet.upload.ImportProgress;
 import org.hito.workflow.task.command.FormCommands;
 import org.springframework.context.MessageSource;
@@ -40,7 +43,6 @@ import tools.jackson.databind.node.ObjectNode;
 class FinanceRowsRecorder {
 
     private static final Pattern IN_KIND = Pattern.compile("(?i)(aporte )?(en )?especie|in.kind");
-    private static final List<String> CURRENCIES = List.of(Spendings.CURRENCY, "USD", "EUR");
 
     private final FormCommands commands;
     private final Contributions contributions;
@@ -69,8 +71,7 @@ class FinanceRowsRecorder {
         List<Contribution> stored = new ArrayList<>(contributions.of(initiative));
         Vocabulary<UUID> known = new Vocabulary<>();
         projects.names(initiative).forEach((id, name) -> known.add(id, List.of(name)));
-        Vocabulary<String> currencies = new Vocabulary<>();
-        CURRENCIES.forEach(it -> currencies.add(it, Vocabulary.words(texts, "past.currency." + it)));
+        ChoiceWords currencies = ChoiceWords.of(texts, NamedCurrency.class);
 
         for (HistoricalSheetRow row : workbook.rows(PastSheet.PLEDGES)) {
             ObjectNode form = read(row, known, currencies, workbook).put("initiative", initiative.toString());
@@ -114,9 +115,9 @@ class FinanceRowsRecorder {
     private static ObjectNode read(
             HistoricalSheetRow row,
             Vocabulary<UUID> projects,
-            Vocabulary<String> currencies,
+            ChoiceWords currencies,
             HistoricalDataImportRun workbook) {
-        String currency = named(row, "currency", currencies, "past.problem.currency")
+        String currency = named(row, "currency", currencies::find, "past.problem.currency")
                 .or(() -> row.currencyOf("amount"))
                 .orElse(Spendings.CURRENCY);
         ObjectNode form = JsonNodeFactory.instance
@@ -125,7 +126,11 @@ class FinanceRowsRecorder {
                 .put("currency", currency)
                 .put(
                         "project",
-                        named(row, "project", projects, "past.problem.unknown-project")
+                        named(
+                                        row,
+                                        "project",
+                                        it -> Optional.ofNullable(projects.find(it)),
+                                        "past.problem.unknown-project")
                                 .map(UUID::toString)
                                 .orElse(RecordContributionForm.NO_PROJECT))
                 .put("signed", row.yes("signed"))
@@ -162,12 +167,11 @@ class FinanceRowsRecorder {
     }
 
     /** Empty if the cell is. */
-    private static <T> Optional<T> named(HistoricalSheetRow row, String key, Vocabulary<T> known, String problem) {
+    private static <T> Optional<T> named(
+            HistoricalSheetRow row, String key, Function<String, Optional<T>> known, String problem) {
         String written = row.text(key);
-        T found = known.find(written);
-        return found != null || written.isEmpty()
-                ? Optional.ofNullable(found)
-                : row.fault(key, Message.of(problem, written));
+        Optional<T> found = known.apply(written);
+        return found.isPresent() || written.isEmpty() ? found : row.fault(key, Message.of(problem, written));
     }
 
     /** A row that differs from a stored entry is left out, as in an accounting import. */

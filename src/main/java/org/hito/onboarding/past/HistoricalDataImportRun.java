@@ -2,9 +2,7 @@ package org.hito.onboarding.past;
 
 import java.time.LocalDate;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -19,7 +17,6 @@ import org.hito.platform.sql.Savepoints;
 import org.hito.spreadsheet.mapping.MappedSheet;
 import org.hito.spreadsheet.mapping.Message;
 import org.hito.spreadsheet.mapping.Remark;
-import org.hito.spreadsheet.mapping.Vocabulary;
 import org.hito.spreadsheet.upload.ImportProgress;
 import org.hito.spreadsheet.value.VoidMark;
 import org.springframework.context.MessageSource;
@@ -45,7 +42,6 @@ public final class HistoricalDataImportRun {
     private final HistoricalDataProblems findings;
     private final ImportProgress.Task progress;
     private final Services services;
-    private final Map<Class<?>, Vocabulary<?>> vocabularies = new HashMap<>();
     private final List<ImportItem> items = new ArrayList<>();
     private final List<String> decisions = new ArrayList<>();
     private final RowDecisions rowDecisions;
@@ -156,10 +152,5 @@ public final class HistoricalDataImportRun {
 
     String format(Message message) {
         return message.in(services.texts());
-    }
-
-    @SuppressWarnings("unchecked")
-    <E extends Enum<E>> Vocabulary<E> vocabulary(Class<E> type) {
-        return (Vocabulary<E>) vocabularies.computeIfAbsent(type, it -> Vocabulary.of(services.texts(), type));
     }
 }

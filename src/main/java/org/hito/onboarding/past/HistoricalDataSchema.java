@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.hito.results.importing.GroupChoice;
 import org.hito.spreadsheet.mapping.Answers;
+import org.hito.spreadsheet.mapping.ChoiceWords;
 import org.hito.spreadsheet.mapping.ColumnChoice;
 import org.hito.spreadsheet.mapping.ImportField;
 import org.hito.spreadsheet.mapping.ImportSchema;
@@ -31,6 +32,7 @@ public final class HistoricalDataSchema implements ImportSchema {
     private final MessageSource texts;
     private final ImportTarget ledgerTarget;
     private final Map<String, PastSheet> kinds = new HashMap<>();
+    private final Map<String, ChoiceWords> choices = new HashMap<>();
     private final List<ImportTarget> targets = new ArrayList<>();
     private final Vocabulary<String> names = new Vocabulary<>();
 
@@ -51,6 +53,12 @@ public final class HistoricalDataSchema implements ImportSchema {
                             it.key(), kind.label(it), it.type(), it.required() && it.choices() == null, false))
                     .toList();
             kinds.put(kind.key(), kind);
+            for (HistoricalSheetColumn column : kind.columns()) {
+                Class<? extends Enum<?>> type = column.choices();
+                if (type != null) {
+                    choices.put(kind.key() + "." + column.key(), ChoiceWords.of(texts, type));
+                }
+            }
             add(
                     new ImportTarget(kind.key(), Message.of(kind), fields, headings),
                     Message.of(kind).key() + ".also");
@@ -137,6 +145,11 @@ public final class HistoricalDataSchema implements ImportSchema {
                         it.options().stream().map(Question.Option::of).toList(),
                         sheet.answers()))
                 .toList();
+    }
+
+    @Override
+    public @Nullable ChoiceWords choices(ImportTarget target, String field) {
+        return choices.get(target.key() + "." + field);
     }
 
     static String answerKey(PastSheet kind, HistoricalSheetColumn column) {

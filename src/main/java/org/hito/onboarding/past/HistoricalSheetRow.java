@@ -163,7 +163,7 @@ final class HistoricalSheetRow {
         String written = sheet.has(key)
                 ? cell(key).text()
                 : Objects.toString(sheet.answers().get(HistoricalDataSchema.answerKey(kind, column)), "");
-        E found = workbook.vocabulary(type).find(written);
+        E found = sheet.choices(key).find(written, type);
         if (found != null || (written.isEmpty() && !column.required())) {
             return Optional.ofNullable(found);
         }

@@ -4,7 +4,6 @@ import java.math.BigDecimal;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.hito.form.FieldType;
 import org.hito.form.FormField;
 import org.hito.form.typed.DateRange;
@@ -39,12 +38,11 @@ record CellAnswer(
         NOT_APPLICABLE
     }
 
-    private static final int LONGEST_CHOICES = 2_000;
     private static final Set<String> START_DATES = Set.of("from", "start");
 
     /** Converts the cells of one record. */
-    static List<CellAnswer> of(List<FieldCell> cells, FormVocabulary vocabulary) {
-        return cells.stream().map(it -> convert(it, cells, vocabulary)).toList();
+    static List<CellAnswer> of(List<FieldCell> cells) {
+        return cells.stream().map(it -> convert(it, cells)).toList();
     }
 
     /** Whether the form would count the field as filled in. */
@@ -52,7 +50,7 @@ record CellAnswer(
         return !values.isEmpty() && !(source.field().type() == FieldType.CHECKBOX && values.contains("false"));
     }
 
-    private static CellAnswer convert(FieldCell source, List<FieldCell> row, FormVocabulary vocabulary) {
+    private static CellAnswer convert(FieldCell source, List<FieldCell> row) {
         FormField field = source.field();
         boolean freeText = field.type().isText() && !field.key().equals("taxId");
         if (CellError.is(source.text())) {
@@ -62,11 +60,11 @@ record CellAnswer(
             return empty(source, null);
         }
         return switch (field.type()) {
-            case NUMBER -> number(source, unit(field, row, vocabulary));
+            case NUMBER -> number(source, unit(field, row));
             case DATE -> date(source);
             case CHECKBOX -> tick(source);
-            case SELECT, RADIO -> choice(source, vocabulary);
-            case CHECKLIST, TAGLIST -> new CellAnswer(source, options(source, vocabulary), null, null);
+            case SELECT, RADIO -> choice(source);
+            case CHECKLIST, TAGLIST -> new CellAnswer(source, options(source), null, null);
             case TEXTAREA -> value(source, source.multiline(), null);
             default -> value(source, text(source), null);
         };
@@ -90,15 +88,16 @@ record CellAnswer(
     }
 
     /** The currency that the row chooses for an amount, or else the field's own currency or unit. */
-    private static String unit(FormField field, List<FieldCell> row, FormVocabulary vocabulary) {
+    private static String unit(FormField field, List<FieldCell> row) {
         String currency = field.properties().get("currency");
         if (currency == null) {
             return field.properties().getOrDefault("unit", "");
         }
         return row.stream()
-                .filter(it -> it.field().key().equals(currency))
+                .filter(it ->
+                        it.field().key().equals(currency) && it.field().type().isChoice())
                 .findFirst()
-                .flatMap(it -> vocabulary.option(it.field(), it.text()))
+                .flatMap(it -> it.choices().get().find(it.text()))
                 .orElse(currency.matches("[A-Z]{3}") ? currency : NamedCurrency.COP.name());
     }
 
@@ -127,29 +126,15 @@ record CellAnswer(
                         !yes && source.field().key().equals("constituted") ? Note.NOT_CONSTITUTED : null);
     }
 
-    /** The register lists several chain links for a firm, but an initiative takes one. */
-    private static CellAnswer choice(FieldCell source, FormVocabulary vocabulary) {
-        List<String> links = source.field().key().equals("chainLink") ? options(source, vocabulary) : List.of();
-        return links.isEmpty()
-                ? value(source, vocabulary.option(source.field(), source.text()).orElse(source.text()), null)
-                : value(source, links.get(0), links.size() > 1 ? Note.FIRST_CHAIN_LINK : null);
+    private static CellAnswer choice(FieldCell source) {
+        List<String> listed = FieldCell.listsSeveral(source.field()) ? options(source) : List.of();
+        return listed.isEmpty()
+                ? value(source, source.choices().get().valueOrText(source.text()), null)
+                : value(source, listed.get(0), listed.size() > 1 ? Note.FIRST_CHAIN_LINK : null);
     }
 
-    private static List<String> options(FieldCell source, FormVocabulary vocabulary) {
-        if (source.text().length() > LONGEST_CHOICES) {
-            return List.of(source.text());
-        }
-        return split(source.multiline(), ";")
-                // A comma or a line break may be part of a label.
-                .flatMap(it -> vocabulary.option(source.field(), it).isPresent() ? Stream.of(it) : split(it, "\n"))
-                .flatMap(it -> vocabulary.option(source.field(), it).isPresent() ? Stream.of(it) : split(it, "[,/|]"))
-                .map(it -> vocabulary.option(source.field(), it).orElse(it))
-                .distinct()
-                .toList();
-    }
-
-    private static Stream<String> split(String text, String separator) {
-        return Stream.of(text.split(separator)).map(String::strip).filter(it -> !it.isEmpty());
+    private static List<String> options(FieldCell source) {
+        return source.choices().get().several(source.multiline());
     }
 
     /** Restores the leading zero that spreadsheets drop from a class of economic activity. */

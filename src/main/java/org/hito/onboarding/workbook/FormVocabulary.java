@@ -4,13 +4,12 @@ import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.stream.Stream;
 import org.hito.form.FormField;
 import org.hito.form.FormOption;
 import org.hito.form.FormSchema;
 import org.hito.organisation.sheet.Column;
-import org.hito.platform.text.NameNormaliser;
+import org.hito.spreadsheet.mapping.ChoiceWords;
 import org.hito.spreadsheet.mapping.Message;
 import org.hito.spreadsheet.mapping.Vocabulary;
 import org.springframework.context.MessageSource;
@@ -23,12 +22,9 @@ final class FormVocabulary {
 
     static final String ACTORS = "actors";
 
-    private static final Map<String, String> REGISTER_LABELS =
-            Map.of("actors.kind", "ActorKind", "actors.size", "FirmSize", "actors.chainLink", "ChainLink");
-
     private final List<FormSchema> translations;
     private final MessageSource texts;
-    private final Map<String, Vocabulary<String>> options = new HashMap<>();
+    private final Map<String, ChoiceWords> options = new HashMap<>();
 
     FormVocabulary(List<FormSchema> translations, MessageSource texts) {
         this.translations = translations;
@@ -58,33 +54,15 @@ final class FormVocabulary {
         return headings;
     }
 
-    /** The option that a text names, or else the only one that has all its words: "euros" means "Euros (EUR)". */
-    Optional<String> option(FormField field, String text) {
-        String named =
-                options.computeIfAbsent(field.path(), it -> optionWords(field)).find(text);
-        if (named != null) {
-            return Optional.of(named);
-        }
-        List<String> typed = words(text);
-        List<String> matches = allOptions(field)
-                .filter(it -> words(it.label()).containsAll(typed))
-                .map(FormOption::value)
-                .distinct()
-                .toList();
-        return matches.size() == 1 ? Optional.of(matches.get(0)) : Optional.empty();
-    }
-
-    private Vocabulary<String> optionWords(FormField field) {
-        Vocabulary<String> vocabulary = new Vocabulary<>();
-        allOptions(field).forEach(it -> vocabulary.add(it.value(), List.of(it.label(), it.value())));
-        String type = REGISTER_LABELS.get(field.path());
-        for (FormOption option : field.options()) {
-            vocabulary.add(option.value(), Vocabulary.words(texts, "creation.arrival.also." + option.value()));
-            if (type != null) {
-                vocabulary.add(option.value(), synonyms(type + "." + option.value()));
-            }
-        }
-        return vocabulary;
+    /** The words of a field's options, with their labels in both languages. */
+    ChoiceWords choices(FormField field) {
+        return options.computeIfAbsent(
+                field.path(),
+                _ -> ChoiceWords.of(
+                        texts,
+                        FormOption.labelsByValue(translated(field)
+                                .flatMap(it -> it.options().stream())
+                                .toList())));
     }
 
     private List<String> synonyms(String key) {
@@ -93,15 +71,7 @@ final class FormVocabulary {
                 .toList();
     }
 
-    private Stream<FormOption> allOptions(FormField field) {
-        return translated(field).flatMap(it -> it.options().stream());
-    }
-
     private Stream<FormField> translated(FormField field) {
         return Stream.concat(Stream.of(field), translations.stream().flatMap(it -> it.field(field.path()).stream()));
-    }
-
-    private static List<String> words(String text) {
-        return List.of(NameNormaliser.of(text).split(" "));
     }
 }

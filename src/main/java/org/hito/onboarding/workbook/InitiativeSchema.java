@@ -11,6 +11,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hito.form.FormField;
 import org.hito.spreadsheet.mapping.Answers;
+import org.hito.spreadsheet.mapping.ChoiceWords;
 import org.hito.spreadsheet.mapping.ImportField;
 import org.hito.spreadsheet.mapping.ImportSchema;
 import org.hito.spreadsheet.mapping.ImportTarget;
@@ -159,8 +160,23 @@ final class InitiativeSchema implements ImportSchema {
         return form;
     }
 
-    FormVocabulary words() {
-        return vocabulary;
+    @Override
+    public @Nullable ChoiceWords choices(ImportTarget target, String field) {
+        return field(target, field)
+                .filter(it -> it.type().isChoice())
+                .map(vocabulary::choices)
+                .orElse(null);
+    }
+
+    @Override
+    public boolean listsSeveral(ImportTarget target, String field) {
+        return field(target, field).filter(FieldCell::listsSeveral).isPresent();
+    }
+
+    private Optional<FormField> field(ImportTarget target, String key) {
+        return part(target).fields().stream()
+                .filter(it -> !holdsQuestions(target) && it.key().equals(key))
+                .findFirst();
     }
 
     private boolean holdsQuestions(ImportTarget target) {
@@ -169,8 +185,8 @@ final class InitiativeSchema implements ImportSchema {
 
     @Override
     public boolean holdsAmounts(ImportTarget target, String field) {
-        return !holdsQuestions(target)
-                && part(target).fields().stream()
-                        .anyMatch(it -> it.key().equals(field) && (it.money() || field.equals("amount")));
+        return field(target, field)
+                .filter(it -> it.money() || field.equals("amount"))
+                .isPresent();
     }
 }

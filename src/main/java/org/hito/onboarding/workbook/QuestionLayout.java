@@ -32,10 +32,12 @@ final class QuestionLayout {
     private static final int COLUMNS_SEARCHED = 3;
 
     private final Vocabulary<FormField> labels;
+    private final FormVocabulary vocabulary;
     private final ImportTarget target;
 
     QuestionLayout(SheetPart part, FormVocabulary vocabulary, MessageSource texts) {
         Map<String, FormField> byKey = part.fields().stream().collect(Collectors.toMap(FormField::key, it -> it));
+        this.vocabulary = vocabulary;
         labels = vocabulary.labels(part).map(byKey::get);
         List<ImportField> fields = Stream.of(QUESTION, ANSWER)
                 .map(it -> ImportField.of(it, Message.of("creation.arrival.sheet." + it), ImportField.Type.TEXT)
@@ -95,7 +97,8 @@ final class QuestionLayout {
                                 sheet.columns(ANSWER).get(0),
                                 sheet.cell(line, QUESTION).text(),
                                 () -> sheet.numbers(ANSWER),
-                                () -> dates));
+                                () -> dates,
+                                () -> vocabulary.choices(field)));
             }
         }
         return List.copyOf(cells.values());

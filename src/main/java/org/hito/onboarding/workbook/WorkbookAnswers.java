@@ -106,7 +106,7 @@ final class WorkbookAnswers {
             if (rowDecisions.leavesOut(sheet.sheet(), line)) {
                 continue;
             }
-            List<CellAnswer> answers = CellAnswer.of(cells, schema.words()).stream()
+            List<CellAnswer> answers = CellAnswer.of(cells).stream()
                     .map(it -> withChosenName(sheet.sheet(), it))
                     .toList();
             if (answers.stream().noneMatch(CellAnswer::filled)) {

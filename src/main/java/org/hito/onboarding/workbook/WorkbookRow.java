@@ -50,7 +50,7 @@ record WorkbookRow(int sheetNumber, MappedSheet mapped, Sheet.Line line, Initiat
         return form.part(mapped.target()).fields().stream()
                 .filter(it -> it.key().equals(field) && !text(field).isEmpty())
                 .findFirst()
-                .flatMap(it -> form.words().option(it, text(field)))
+                .flatMap(it -> mapped.choices(field).find(text(field)))
                 .orElse("");
     }
 

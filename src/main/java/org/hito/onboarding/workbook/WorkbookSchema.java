@@ -13,6 +13,7 @@ import org.hito.onboarding.past.HistoricalDataImportRun;
 import org.hito.onboarding.past.HistoricalDataSchema;
 import org.hito.results.indicator.Indicator;
 import org.hito.spreadsheet.mapping.Answers;
+import org.hito.spreadsheet.mapping.ChoiceWords;
 import org.hito.spreadsheet.mapping.ColumnChoice;
 import org.hito.spreadsheet.mapping.ImportSchema;
 import org.hito.spreadsheet.mapping.ImportTarget;
@@ -170,6 +171,16 @@ final class WorkbookSchema implements ImportSchema {
 
     private ImportSchema owner(ImportTarget target) {
         return form.targets().contains(target) ? form : past;
+    }
+
+    @Override
+    public @Nullable ChoiceWords choices(ImportTarget target, String field) {
+        return owner(target).choices(target, field);
+    }
+
+    @Override
+    public boolean listsSeveral(ImportTarget target, String field) {
+        return owner(target).listsSeveral(target, field);
     }
 
     @Override

@@ -7,7 +7,7 @@ import org.hito.workflow.paste.ListVocabulary;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
-/** Lets the lists of organisations in forms accept the headings and values of the organisation import. */
+/** Lets the lists of organisations in forms accept the headings of the organisation import. */
 @Component
 class OrganisationListVocabulary implements ListVocabulary {
 
@@ -27,16 +27,6 @@ class OrganisationListVocabulary implements ListVocabulary {
             return null;
         }
         return column == Column.CHAIN_LINKS ? CHAIN_LINK : column.field();
-    }
-
-    @Override
-    public List<String> options(String key, String cell) {
-        return switch (key) {
-            case KIND -> List.of(labels.kind(cell));
-            case "size" -> List.of(labels.size(cell));
-            case CHAIN_LINK -> labels.links(cell);
-            default -> List.of();
-        };
     }
 
     @Override

@@ -79,7 +79,7 @@ final class OrganisationRowValidator {
 
     /** Whether the row has a size, a chain link or an anchor mark that is ignored because it describes no firm. */
     boolean ignoresFirmData(Sheet.Line line) {
-        return !sheetLabels.kind(organisationSheetColumns.of(line, Column.KIND)).equals(ActorKind.FIRM.name())
+        return !organisationSheetColumns.choice(line, Column.KIND).equals(ActorKind.FIRM.name())
                 && (!organisationSheetColumns.of(line, Column.SIZE).isEmpty()
                         || !organisationSheetColumns
                                 .of(line, Column.CHAIN_LINKS)
@@ -117,11 +117,10 @@ final class OrganisationRowValidator {
         ObjectNode sent = json.createObjectNode();
         text(sent, "name", organisationSheetColumns.of(line, Column.NAME));
         text(sent, "taxId", taxId(line));
-        text(sent, "kind", sheetLabels.kind(organisationSheetColumns.of(line, Column.KIND)));
-        text(sent, "size", sheetLabels.size(organisationSheetColumns.of(line, Column.SIZE)));
-        List<String> links = sheetLabels.links(organisationSheetColumns.of(line, Column.CHAIN_LINKS)).stream()
-                .limit(MOST_LINKS)
-                .toList();
+        text(sent, "kind", organisationSheetColumns.choice(line, Column.KIND));
+        text(sent, "size", organisationSheetColumns.choice(line, Column.SIZE));
+        List<String> links =
+                organisationSheetColumns.links(line).stream().limit(MOST_LINKS).toList();
         if (!links.isEmpty()) {
             links.forEach(sent.putArray("chainLinks")::add);
         }

@@ -7,6 +7,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.hito.organisation.register.ActorKind;
 import org.hito.spreadsheet.mapping.Answers;
+import org.hito.spreadsheet.mapping.ChoiceWords;
 import org.hito.spreadsheet.mapping.ColumnChoice;
 import org.hito.spreadsheet.mapping.ImportSchema;
 import org.hito.spreadsheet.mapping.ImportTarget;
@@ -81,6 +82,16 @@ class OrganisationSchema implements ImportSchema {
         }
         new ActivityCells(sheet).question().ifPresent(questions::add);
         return questions;
+    }
+
+    @Override
+    public @Nullable ChoiceWords choices(ImportTarget target, String field) {
+        return sheetLabels.choices(field);
+    }
+
+    @Override
+    public boolean listsSeveral(ImportTarget target, String field) {
+        return field.equals(Column.CHAIN_LINKS.name());
     }
 
     @Override

@@ -93,6 +93,16 @@ record OrganisationSheetColumns(
                 : cell.text();
     }
 
+    /** The name of the constant that a cell means. An unknown word is returned as it is, and the form then rejects it. */
+    String choice(Sheet.Line line, Column column) {
+        return mapped.choices(column.name()).valueOrText(of(line, column));
+    }
+
+    /** Like {@link #choice}, for each of the chain links that a cell lists. */
+    List<String> links(Sheet.Line line) {
+        return mapped.choices(Column.CHAIN_LINKS.name()).several(of(line, Column.CHAIN_LINKS));
+    }
+
     /** Null if the cell says neither yes nor no. */
     @Nullable
     Boolean answer(Sheet.Line line, Column column) {

@@ -3,11 +3,13 @@ package org.hito.organisation.sheet;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.regex.Pattern;
+import java.util.Map;
+import java.util.Objects;
 import java.util.stream.IntStream;
 import org.hito.organisation.register.ActorKind;
 import org.hito.organisation.register.ChainLink;
 import org.hito.organisation.register.FirmSize;
+import org.hito.spreadsheet.mapping.ChoiceWords;
 import org.hito.spreadsheet.mapping.ImportTarget;
 import org.hito.spreadsheet.mapping.Message;
 import org.hito.spreadsheet.mapping.Vocabulary;
@@ -20,13 +22,9 @@ import org.springframework.stereotype.Component;
 @Component
 class OrganisationSheetLabels {
 
-    private static final Pattern LIST_SEPARATOR = Pattern.compile("[,;/|\n]");
-
     private final MessageSource texts;
     private final Vocabulary<Column> columns;
-    private final Vocabulary<ActorKind> kinds;
-    private final Vocabulary<FirmSize> sizes;
-    private final Vocabulary<ChainLink> links;
+    private final Map<String, ChoiceWords> choices;
     private final Vocabulary<Hint> hints = new Vocabulary<>();
 
     /** What a heading says beyond its {@link Column}. */
@@ -49,9 +47,10 @@ class OrganisationSheetLabels {
     OrganisationSheetLabels(MessageSource texts) {
         this.texts = texts;
         columns = Vocabulary.of(texts, Column.class);
-        kinds = Vocabulary.of(texts, ActorKind.class);
-        sizes = Vocabulary.of(texts, FirmSize.class);
-        links = Vocabulary.of(texts, ChainLink.class);
+        choices = Map.of(
+                Column.KIND.name(), ChoiceWords.of(texts, ActorKind.class),
+                Column.SIZE.name(), ChoiceWords.of(texts, FirmSize.class),
+                Column.CHAIN_LINKS.name(), ChoiceWords.of(texts, ChainLink.class));
         for (Hint hint : Hint.values()) {
             hints.add(hint, Vocabulary.words(texts, hint.key));
         }
@@ -62,7 +61,15 @@ class OrganisationSheetLabels {
     }
 
     boolean isKind(String written) {
-        return kinds.find(written) != null;
+        return Objects.requireNonNull(choices(Column.KIND.name()))
+                .findByLabel(written)
+                .isPresent();
+    }
+
+    /** Null for a field that holds no choice. */
+    @Nullable
+    ChoiceWords choices(String field) {
+        return choices.get(field);
     }
 
     boolean is(String heading, Hint hint) {
@@ -86,36 +93,11 @@ class OrganisationSheetLabels {
                 && header.stream().anyMatch(it -> columns.find(it) == Column.NAME && !is(it, Hint.ANY_NAME));
     }
 
-    /** The name of the constant that is meant. An unknown word is returned as it is, and the form then rejects it. */
-    String kind(String written) {
-        return constant(kinds, written);
-    }
-
-    String size(String written) {
-        return constant(sizes, written);
-    }
-
-    /** Like {@link #kind}, for each of the chain links that a cell lists. */
-    List<String> links(String written) {
-        return LIST_SEPARATOR
-                .splitAsStream(written)
-                .map(String::strip)
-                .filter(it -> !it.isEmpty())
-                .map(it -> constant(links, it))
-                .distinct()
-                .toList();
-    }
-
     String word(@Nullable Enum<?> constant, Locale locale) {
         return constant == null ? "" : texts.getMessage(Message.of(constant).key(), null, locale);
     }
 
     String word(@Nullable Boolean answer, Locale locale) {
         return answer == null ? "" : texts.getMessage(answer ? "actor.yes" : "actor.no", null, locale);
-    }
-
-    private static String constant(Vocabulary<? extends Enum<?>> known, String written) {
-        Enum<?> meant = known.find(written);
-        return meant == null ? written : meant.name();
     }
 }

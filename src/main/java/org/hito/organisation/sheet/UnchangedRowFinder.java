@@ -58,11 +58,13 @@ class UnchangedRowFinder {
         return switch (column) {
             case NAME, CHECK_DIGIT -> true;
             case TAX_ID -> sameTaxId(cell, known.taxId());
-            case KIND -> known.kind() != null && known.kind().name().equals(sheetLabels.kind(cell));
-            case SIZE -> known.size() != null && known.size().name().equals(sheetLabels.size(cell));
+            case KIND ->
+                known.kind() != null && known.kind().name().equals(organisationSheetColumns.choice(line, column));
+            case SIZE ->
+                known.size() != null && known.size().name().equals(organisationSheetColumns.choice(line, column));
             case CHAIN_LINKS ->
                 sameLinks(
-                        sheetLabels.links(cell),
+                        organisationSheetColumns.links(line),
                         organisationSheetColumns.mapped().heading(column.name()),
                         known);
             case ANCHOR -> Objects.equals(known.anchor(), organisationSheetColumns.answer(line, column));

@@ -56,9 +56,19 @@ public interface ImportSchema {
         return List.of();
     }
 
-    /** The importer's own questions. Those about number and date fields are added automatically. */
+    /** The importer's own questions. Those about numbers, dates and choices are added automatically. */
     default List<Question> questions(MappedSheet sheet) {
         return List.of();
+    }
+
+    /** The words of a field that holds a choice, or null. Hito asks about doubtful ones. */
+    default @Nullable ChoiceWords choices(ImportTarget target, String field) {
+        return null;
+    }
+
+    /** Whether a cell of this choice may list several options. */
+    default boolean listsSeveral(ImportTarget target, String field) {
+        return false;
     }
 
     /** What is wrong with the choice of columns, apart from missing and repeated fields. */

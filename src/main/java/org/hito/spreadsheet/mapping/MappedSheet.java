@@ -188,6 +188,19 @@ public final class MappedSheet {
                 : StatedUnit.NONE;
     }
 
+    /** The reader for a field that holds a choice. It knows the answers about doubtful words. */
+    public ChoiceWords choices(String field) {
+        return choiceColumn(field)
+                .map(ChoiceColumn::answered)
+                .orElseGet(() -> Objects.requireNonNull(schema.choices(target, field), field));
+    }
+
+    private Optional<ChoiceColumn> choiceColumn(String field) {
+        return Optional.ofNullable(schema.choices(target, field))
+                .filter(_ -> has(field))
+                .map(it -> new ChoiceColumn(this, columns(field).getFirst(), it));
+    }
+
     /** The reader for the dates of a field. */
     public DateColumn dates(String field) {
         return dates.computeIfAbsent(field, it -> dates(dateColumns(it), heading(it), cells(dateColumns(it))));
@@ -361,7 +374,9 @@ public final class MappedSheet {
         return target.fields().stream()
                 .filter(it -> has(it.key()))
                 .flatMap(it -> switch (it.type()) {
-                    case TEXT -> Stream.empty();
+                    case TEXT ->
+                        choiceColumn(it.key()).stream()
+                                .flatMap(column -> column.questions(schema.listsSeveral(target, it.key())));
                     case NUMBER -> numberQuestions(it.key());
                     case DATE -> dateQuestions(dateColumns(it.key()), dates(it.key())).stream();
                 })

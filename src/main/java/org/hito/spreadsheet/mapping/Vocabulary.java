@@ -13,8 +13,8 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;
 
 /**
- * A dictionary that maps the headings and cell texts of a spreadsheet to their meanings. It ignores case, accents and
- * punctuation. The first meaning added for a word wins.
+ * A dictionary that maps the headings and names in a spreadsheet to their meanings. It ignores case, accents and
+ * punctuation. The first meaning added for a word wins. The values of choices have {@link ChoiceWords}.
  */
 public final class Vocabulary<T> {
 

@@ -1,70 +1,65 @@
 package org.hito.workflow.paste;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.function.Predicate;
-import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.hito.form.FormField;
 import org.hito.form.FormOption;
-import org.hito.platform.text.NameNormaliser;
+import org.hito.spreadsheet.mapping.ChoiceWords;
 import org.hito.spreadsheet.table.Sheet;
+import org.springframework.context.MessageSource;
 
-/** Finds the options that the text of a cell means. */
-record Choices(ListVocabulary vocabulary) {
+/** Reads the choices of one paste by their {@link ChoiceWords}, and reports what it does not take. */
+final class Choices {
 
-    private static final Pattern BETWEEN_ITEMS = Pattern.compile("[;|\n•]");
-    private static final Pattern WITHIN_PHRASE = Pattern.compile("[,/]| (?:y|e|and) ");
+    private final MessageSource texts;
+    private final Map<List<FormOption>, ChoiceWords> words = new HashMap<>();
 
-    /** The option with this label, value or synonym. A label may lack its remark in brackets, but no other part. */
-    Optional<FormOption> exact(FormField field, String cell) {
-        String typed = NameNormaliser.of(cell);
-        List<String> synonyms = vocabulary.options(field.key(), cell);
-        return only(field, it -> it.label().equals(cell))
-                .or(() -> only(
-                        field,
-                        it -> !typed.isEmpty() && NameNormaliser.of(it.label()).equals(typed)))
-                .or(() -> only(field, it -> it.value().equalsIgnoreCase(cell)))
-                .or(() -> only(field, it -> synonyms.equals(List.of(it.value()))))
-                .or(() ->
-                        only(field, it -> !typed.isEmpty() && withoutRemark(it).equals(typed)));
+    Choices(MessageSource texts) {
+        this.texts = texts;
     }
 
-    /** The value of a select or radio. An unknown text stays as it is, and the list then asks about it. */
+    /** The value of the option with this label or value. */
+    Optional<String> exact(FormField field, String cell) {
+        return words(field).findByLabel(cell);
+    }
+
+    /** The value of a select or radio. An unknown or doubtful text stays as it is, and the list then asks about it. */
     String one(FormField field, Sheet.Line line, String cell, PasteReport report) {
-        Optional<FormOption> option = exact(field, cell);
-        if (option.isEmpty()) {
-            option = vocabulary.options(field.key(), cell).stream().findFirst().flatMap(first -> exact(field, first));
-            option.ifPresent(it -> report.addCell("paste.first-value", line, field, cell));
+        ChoiceWords known = words(field);
+        Optional<String> value = known.find(cell);
+        // The register lists several chain links for a firm, but a list takes one.
+        if (value.isEmpty() && field.key().equals("chainLink")) {
+            value = known.several(cell).stream().findFirst().filter(it -> isOption(field, it));
+            value.ifPresent(_ -> report.addCell("paste.first-value", line, field, cell));
         }
-        return option.map(FormOption::value).orElse(cell);
+        if (value.isEmpty() && !known.doubts(cell).isEmpty()) {
+            report.addCell("paste.doubtful-value", line, field, cell);
+        }
+        return value.orElse(cell);
     }
 
-    /** The values of a checklist or tag list. A label may itself contain a comma. */
+    /** The values of a checklist or tag list. */
     List<String> several(FormField field, Sheet.Line line, String cell, PasteReport report) {
         List<String> values = new ArrayList<>();
-        split(field, cell, BETWEEN_ITEMS)
-                .flatMap(it -> split(field, it, WITHIN_PHRASE))
-                .forEach(label -> exact(field, label)
-                        .ifPresentOrElse(
-                                it -> values.add(it.value()),
-                                () -> report.addCell("paste.unknown-value", line, field, label)));
-        return values.stream().distinct().toList();
+        for (String item : words(field).several(cell)) {
+            if (isOption(field, item)) {
+                values.add(item);
+            } else {
+                boolean unknown = words(field).doubts(item).isEmpty();
+                report.addCell(unknown ? "paste.unknown-value" : "paste.doubtful-value", line, field, item);
+            }
+        }
+        return values;
     }
 
-    private Stream<String> split(FormField field, String text, Pattern separator) {
-        return exact(field, text).isPresent()
-                ? Stream.of(text)
-                : separator.splitAsStream(text).map(String::strip).filter(it -> !it.isEmpty());
+    private static boolean isOption(FormField field, String value) {
+        return field.options().stream().anyMatch(it -> it.value().equals(value));
     }
 
-    private static String withoutRemark(FormOption option) {
-        return NameNormaliser.of(option.label().split(" \\(", 2)[0]);
-    }
-
-    private static Optional<FormOption> only(FormField field, Predicate<FormOption> test) {
-        List<FormOption> found = field.options().stream().filter(test).toList();
-        return found.size() == 1 ? Optional.of(found.get(0)) : Optional.empty();
+    private ChoiceWords words(FormField field) {
+        return words.computeIfAbsent(field.options(), it -> ChoiceWords.of(texts, FormOption.labelsByValue(it)));
     }
 }

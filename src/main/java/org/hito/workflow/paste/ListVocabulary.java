@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** The headings and words that a kind of list accepts in addition to the labels of its form. */
+/** The headings that a kind of list accepts in addition to the labels of its form. */
 public interface ListVocabulary {
 
     /** For lists that accept only their form's labels. */
@@ -17,11 +17,6 @@ public interface ListVocabulary {
      */
     default @Nullable String field(String heading, List<String> headings) {
         return null;
-    }
-
-    /** The option values that a cell may mean, in the cell's order. A field with one choice takes the first. */
-    default List<String> options(String key, String cell) {
-        return List.of();
     }
 
     /** The option values of a new row that does not bring them, by field key. */

@@ -103,7 +103,7 @@ public class PastedRows {
         ListVocabulary vocabulary = list.listsParticipants() ? organisations : ListVocabulary.NONE;
         PasteReport report = new PasteReport(texts);
         HeadingMatcher headings = new HeadingMatcher(list, vocabulary);
-        Choices choices = new Choices(vocabulary);
+        Choices choices = new Choices(texts);
         List<FormField> order = columnOrder(list, anchor);
         PastedTable table = new PastedTable(new HeadingEvidence(headings, choices, order), reading.answers(), report);
         Sheet sheet = table.find(workbook, new DetailRows(list)).orElse(null);

@@ -98,7 +98,7 @@ class ContactFileReadingTest {
 
     private static List<String> read(byte[] csv) {
         ResourceBundleMessageSource texts = new ResourceBundleMessageSource();
-        texts.setBasename("i18n/identity");
+        texts.setBasenames("i18n/identity", "i18n/choices");
         texts.setDefaultEncoding("UTF-8");
         texts.setFallbackToSystemLocale(false);
         Mapping mapping =

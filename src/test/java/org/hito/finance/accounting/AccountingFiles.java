@@ -101,7 +101,7 @@ final class AccountingFiles {
 
     private static MessageSource texts() {
         ResourceBundleMessageSource texts = new ResourceBundleMessageSource();
-        texts.setBasenames("i18n/finance", "i18n/spreadsheet");
+        texts.setBasenames("i18n/finance", "i18n/choices", "i18n/spreadsheet");
         texts.setDefaultEncoding("UTF-8");
         texts.setFallbackToSystemLocale(false);
         return texts;

@@ -286,6 +286,17 @@ class InitiativeImporterTest {
                 .update();
     }
 
+    @Test
+    void aWordThatFitsTwoChoicesIsAskedAbout() throws Exception {
+        MockMultipartFile file = csv("Nombre;Tipo;Tamaño;Eslabón;Municipio\nMolino;Compañía;Pyme;Proveedor;Andes");
+        List<String> questions = read("", file).path("warnings").findValuesAsString("question");
+        assertThat(questions).containsExactlyInAnyOrder("word.1.C.pyme", "word.1.D.proveedor");
+
+        JsonNode read = read("?answer=word.1.C.pyme:SMALL&answer=word.1.D.proveedor:MACHINERY", file);
+        assertThat(column(read, "actors", "size")).containsExactly("SMALL");
+        assertThat(column(read, "actors", "chainLink")).containsExactly("MACHINERY");
+    }
+
     private String page(String path) {
         return Answer.of(mvc, 200, get(path).with(as.visitor("director")));
     }

@@ -1,8 +1,10 @@
 package org.hito.organisation.sheet;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.springframework.security.test.web.servlet.request.SecurityMockMvcRequestPostProcessors.csrf;
 import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.get;
 import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.multipart;
+import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.post;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -155,6 +157,60 @@ class OrganisationCasesTest {
                 .containsExactly("Jardín");
     }
 
+    @Test
+    void takesEverydayKindsAndTheChainLinksOfTheWorkbookTemplate() {
+        List<RegisterActorForm> read = ready(csv("""
+                Nombre;Tipo;Eslabones
+                Telares Garza;Compañía;Proveedor de maquinaria y equipo, Distribución o cliente
+                Instituto Garza;Universidad;
+                Villa Garza;Alcaldía;
+                """));
+
+        assertThat(read)
+                .extracting(it -> String.valueOf(it.kind()))
+                .containsExactly("FIRM", "ACADEMIA", "PUBLIC_LOCAL");
+        assertThat(read.getFirst().chainLinks()).hasToString("[MACHINERY, DISTRIBUTION]");
+    }
+
+    @Test
+    void asksOnceAboutAWordThatFitsTwoKinds() {
+        byte[] file = "Nombre;Tipo\nAhorros Garza;Cooperativa\nCrédito Garza;COOPERATIVA\nCaja Garza;Banco\n"
+                .getBytes(StandardCharsets.UTF_8);
+
+        JsonNode open = upload(201, "", "a.csv", file);
+        assertThat(open.path("warnings").findValuesAsString("question")).containsExactly("word.B.cooperativa");
+        assertThat(ready(open)).extracting(RegisterActorForm::name).containsExactly("Caja Garza");
+
+        assertThat(ready(upload(201, "?answer=word.B.cooperativa:FIRM", "a.csv", file)))
+                .extracting(it -> String.valueOf(it.kind()))
+                .containsExactly("FIRM", "FIRM", "FINANCE");
+    }
+
+    @Test
+    void thePageOfColumnsAsksAboutADoubtfulWord() throws Exception {
+        MockMultipartFile file = new MockMultipartFile(
+                "file", "a.csv", null, "Nombre;Tipo\nObras Garza;Entidad pública\n".getBytes(StandardCharsets.UTF_8));
+        String columns = mvc.perform(multipart("/actors/imports")
+                        .file(file)
+                        .with(as.visitor("director"))
+                        .with(csrf()))
+                .andReturn()
+                .getResponse()
+                .getRedirectedUrl();
+        assertThat(Answer.of(mvc, 200, get(columns).with(as.visitor("director"))))
+                .contains("corresponde «Entidad pública»", "word.B.entidad-publica");
+
+        String preview = mvc.perform(post(columns)
+                        .param("word.B.entidad-publica", "PUBLIC_LOCAL")
+                        .with(as.visitor("director"))
+                        .with(csrf()))
+                .andReturn()
+                .getResponse()
+                .getRedirectedUrl();
+        assertThat(Answer.of(mvc, 200, get(preview).with(as.visitor("director"))))
+                .contains("Obras Garza", "Entidad pública local");
+    }
+
     private List<RegisterActorForm> ready(JsonNode read) {
         return table.lines(UUID.fromString(read.path("id").asString()), ImportTable.LineFilter.GOOD, 0, 10).stream()
                 .map(ImportLine::facts)
@@ -175,11 +231,15 @@ class OrganisationCasesTest {
     }
 
     private JsonNode upload(int status, String name, byte[] content) {
+        return upload(status, "?kind=FIRM", name, content);
+    }
+
+    private JsonNode upload(int status, String query, String name, byte[] content) {
         return JsonMapper.shared()
                 .readTree(Answer.of(
                         mvc,
                         status,
-                        multipart("/api/actor-imports?kind=FIRM")
+                        multipart("/api/actor-imports" + query)
                                 .file(new MockMultipartFile("file", name, null, content))
                                 .with(as.person("director"))));
     }

@@ -52,7 +52,8 @@ import tools.jackson.databind.node.ArrayNode;
 /** Pastes into the lists of the real forms. */
 class PastedRowsTest {
 
-    private static final MessageSource TEXTS = MessageBundles.of("i18n/paste", "i18n/spreadsheet", "i18n/organisation");
+    private static final MessageSource TEXTS =
+            MessageBundles.of("i18n/paste", "i18n/spreadsheet", "i18n/organisation", "i18n/choices");
     private static final FormField SCHEDULE = list("creation/schedule-activities", "activities");
     private static final FormField ACTORS = list("creation/identify-actors", "actors");
     private static final FormField CASH = list("creation/secure-resources", "cash");
