@@ -402,9 +402,10 @@ class SoundPagesIT {
     private List<String> imports() {
         String known = id(
                 "SELECT name FROM organisation WHERE municipality IS NOT NULL AND kind = 'FIRM' ORDER BY name_key LIMIT 1");
-        byte[] file = ("Razón social;Tipo;Municipio;CIIU\nAlfarería de Prueba;Empresa;Chía;2393\nSin Clase;Gremio;;\n"
-                        + known + ";Empresa;Leticia;\n")
-                .getBytes(StandardCharsets.UTF_8);
+        byte[] file =
+                ("Razón social;Tipo;Municipio;CIIU\nAlfarería de Prueba;Empresa;Chía;2393\nSin Clase;Colectivo;;\n"
+                                + known + ";Empresa;Leticia;\n")
+                        .getBytes(StandardCharsets.UTF_8);
         UUID director = UUID.fromString(id("SELECT id::text FROM person WHERE username = 'director'"));
         return currentUser.as(ActingUser.person(director), () -> {
             OrganisationImport read = organisationImporter.read(

@@ -65,7 +65,8 @@ final class AccountingSchema implements ImportSchema {
                 Message.of("ledger.title"),
                 Stream.of(AccountingField.values()).map(AccountingField::field).toList(),
                 Vocabulary.of(texts, AccountingField.class).map(AccountingField::name));
-        this.sides = ChoiceWords.of(texts, EntrySide.class);
+        // The type decides the sign of an amount, so a bank's own words, such as "Notas crédito", are asked about.
+        this.sides = ChoiceWords.of(texts, EntrySide.class).withoutPlurals();
         this.categories = ChoiceWords.of(texts, ExpenseCategory.class);
     }
 

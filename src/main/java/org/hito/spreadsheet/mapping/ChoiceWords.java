@@ -146,6 +146,11 @@ public final class ChoiceWords {
         return PLURAL.matcher(NameNormaliser.of(text)).replaceAll("");
     }
 
+    /** A copy that takes a plural only if it is listed. */
+    public ChoiceWords withoutPlurals() {
+        return new ChoiceWords(options, labels, indexes.subList(0, indexes.size() - 1), answers);
+    }
+
     /** @param chosen the value that the user chose for a doubtful text, or null */
     ChoiceWords answeredBy(Function<String, @Nullable String> chosen) {
         return new ChoiceWords(options, labels, indexes, chosen);

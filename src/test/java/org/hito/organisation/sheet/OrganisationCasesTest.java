@@ -140,7 +140,7 @@ class OrganisationCasesTest {
     @Test
     void showsEqualProblemsOnceWithACount() {
         JsonNode read = csv(IntStream.range(0, 824)
-                .mapToObj("Garza %1$d;Gremio\nGarceta %1$d;Empresa\nGarceta %1$d;Empresa\n"::formatted)
+                .mapToObj("Garza %1$d;Colectivo\nGarceta %1$d;Empresa\nGarceta %1$d;Empresa\n"::formatted)
                 .collect(Collectors.joining("", "Nombre;Tipo\n", "")));
 
         assertThat(read.path("problemGroups").findValuesAsString("count")).containsExactly("824", "824");

@@ -252,7 +252,7 @@ class OrganisationImportTest {
     void invalidRowsAreExportedToACorrectionFileThatCanBeUploadedAgain() throws IOException {
         String mark = UUID.randomUUID().toString().substring(0, 8);
         byte[] file = ("Listado;;\nRazón social;Tipo;Constituida\nAlfarería " + mark + ";Empresa;Sí\nTelares " + mark
-                        + ";Gremio;quizá\n")
+                        + ";Colectivo;quizá\n")
                 .getBytes(StandardCharsets.UTF_8);
         String id = JsonPath.read(bring("director", "a.csv", file), "$.id");
         send(200, "director", post("/api/actor-imports/" + id + "/confirm"), null);
@@ -264,7 +264,7 @@ class OrganisationImportTest {
         assertThat(sheet.lines())
                 .singleElement()
                 .satisfies(it -> assertThat(it.cells())
-                        .startsWith("Telares " + mark, "Gremio", "quizá")
+                        .startsWith("Telares " + mark, "Colectivo", "quizá")
                         .last()
                         .asString()
                         .contains("Tipo: Valor no admitido", "Academia e investigación", "Constituida: "));
@@ -469,7 +469,7 @@ class OrganisationImportTest {
         String name = "Mala " + mark + " " + line;
         String[] ways = {
             name + ";" + right.digits() + ";" + (right.checkDigit() + 1) % 10 + ";Empresa;;;;;;\n",
-            name + ";;;Gremio;;;;;;\n",
+            name + ";;;Colectivo;;;;;;\n",
             ";" + right + ";;Empresa;;;;;;\n",
             name + ";" + taken + ";;Empresa;;;;;;\n",
             registered.toUpperCase(java.util.Locale.ROOT) + ";;;Empresa;;;;;;\n",
