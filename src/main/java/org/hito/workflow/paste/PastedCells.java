@@ -25,11 +25,9 @@ public class PastedCells {
      */
     public record Read(ObjectNode values, Map<FormField, String> notTaken) {}
 
-    private final ListVocabulary organisations;
     private final MessageSource texts;
 
-    PastedCells(ListVocabulary organisations, MessageSource texts) {
-        this.organisations = organisations;
+    PastedCells(MessageSource texts) {
         this.texts = texts;
     }
 
@@ -50,7 +48,7 @@ public class PastedCells {
         Sheet sheet =
                 new Sheet("", fields.stream().map(FormField::label).toList(), List.of(), lines, List.of(), List.of());
         PasteReport report = new PasteReport(texts);
-        Choices choices = new Choices(list.listsParticipants() ? organisations : ListVocabulary.NONE);
+        Choices choices = new Choices(texts);
         PastedValues values = new PastedValues(list, sheet, columns, choices, Answers.NONE, report);
         return lines.stream()
                 .map(line -> checked(values.read(line), rows.get(line.number() - 1), report.notTaken(line)))

@@ -39,7 +39,7 @@ class PastedOwnTablesTest {
     private static final Locale SPANISH = Locale.forLanguageTag("es");
     private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
     private static final MessageSource TEXTS =
-            MessageBundles.of("i18n/paste", "i18n/spreadsheet", "i18n/organisation", "i18n/form");
+            MessageBundles.of("i18n/paste", "i18n/spreadsheet", "i18n/organisation", "i18n/choices", "i18n/form");
 
     private final PastedRows pasted = new PastedRows(new SheetReader(), TestVocabularies.organisations(TEXTS), TEXTS);
 

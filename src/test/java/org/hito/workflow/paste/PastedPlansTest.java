@@ -40,7 +40,8 @@ import tools.jackson.databind.node.JsonNodeFactory;
 /** Plans that somebody else wrote go into the list of actions, pasted and uploaded. */
 class PastedPlansTest {
 
-    private static final MessageSource TEXTS = MessageBundles.of("i18n/paste", "i18n/spreadsheet", "i18n/organisation");
+    private static final MessageSource TEXTS =
+            MessageBundles.of("i18n/paste", "i18n/spreadsheet", "i18n/organisation", "i18n/choices");
     private static final FormField ACTIONS = FormSchema.read(
                     "plan-actions.form",
                     Uncheck.get(() -> Files.readString(Path.of("forms/creation/plan-actions.form"))))
