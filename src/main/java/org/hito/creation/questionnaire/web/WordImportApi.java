@@ -1,5 +1,10 @@
 package org.hito.creation.questionnaire.web;
 
+import org.hito.platform.problem.BadInput;
+import io.swagger.v3.oas.annotations.Hidden;
+import org.hito.creation.progress.TeamSteps;
+
+
 import io.swagger.v3.oas.annotations.Operation;
 import java.io.IOException;
 import java.net.URI;
@@ -26,9 +31,9 @@ import org.springframework.web.multipart.MultipartFile;
 @NotACommand(NotACommand.Reason.UPLOAD)
 class WordImportApi {
 
-    private final WordImports imports;
+    private final WordImports imports; private final TeamSteps steps;
 
-    WordImportApi(WordImports imports) {
+    WordImportApi(WordImports imports, TeamSteps steps) { this.steps = steps;
         this.imports = imports;
     }
 
@@ -43,7 +48,12 @@ class WordImportApi {
                 .body(wordImport(id, phase, upload));
     }
 
-    @GetMapping("/{import}")
+    /** Rejects a request without a file, after the permission check. */
+@Hidden
+@PostMapping
+void withoutFile(@PathVariable String id) { steps.initiativeOfTeam(id); throw new BadInput("problem.import-no-file"); }
+
+@GetMapping("/{import}")
     @TodayOnly
     @Operation(summary = "Read the preview or the result of an uploaded questionnaire; for its uploader")
     WordImport wordImport(@PathVariable String id, @PathVariable String phase, @PathVariable("import") String upload) {
