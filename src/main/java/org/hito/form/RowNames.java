@@ -28,11 +28,13 @@ public final class RowNames {
     }
 
     /** The field by which a reader of the whole table knows a row: its first text of any length. */
-public static Optional<FormField> caption(FormField list) {
- return FormField.flatten(list.children()).stream().filter(it -> it.type().isText()).findFirst();
-}
+    public static Optional<FormField> caption(FormField list) {
+        return FormField.flatten(list.children()).stream()
+                .filter(it -> it.type().isText())
+                .findFirst();
+    }
 
-/** Whether each row of the list is an organisation. */
+    /** Whether each row of the list is an organisation. */
     public static boolean namesOrganisations(FormField list) {
         return list.listsParticipants()
                 || field(list).filter(FormField::holdsOrganisation).isPresent();

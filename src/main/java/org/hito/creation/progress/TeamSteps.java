@@ -1,6 +1,6 @@
 package org.hito.creation.progress;
 
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -108,9 +108,9 @@ public class TeamSteps implements SubjectLoader<TeamStep> {
         return Optional.ofNullable(inRevision(initiative).get(form));
     }
 
-    /** The steps of the open revision, by form. */
+    /** The steps of the open revision in their order, by form. */
     public Map<String, TeamStep> inRevision(Initiative initiative) {
-        Map<String, TeamStep> steps = new HashMap<>();
+        Map<String, TeamStep> steps = new LinkedHashMap<>();
         revisions
                 .open(initiative.id())
                 .filter(_ -> initiative.hasApprovedStrategy())

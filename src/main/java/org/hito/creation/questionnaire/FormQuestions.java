@@ -88,12 +88,13 @@ final class FormQuestions {
                         introduction.stream().filter(this::isAsked).map(it -> Markdown.plain(it.text())))
                 .collect(Collectors.joining("\n"))
                 .strip();
-        if (!group.label().isBlank() && group.children().size() == introduction.size() + 1
- && group.children().getLast().type() == FieldType.LIST) {
- addList(group.children().getLast(), level, group.label(), hint);
- return;
-}
-boolean repeatsItsQuestion =
+        if (!group.label().isBlank()
+                && group.children().size() == introduction.size() + 1
+                && group.children().getLast().type() == FieldType.LIST) {
+            addList(group.children().getLast(), level, group.label(), hint);
+            return;
+        }
+        boolean repeatsItsQuestion =
                 inputs.size() == 1 && inputs.get(0).label().equals(group.label()) && hint.isEmpty();
         boolean hasHeading = !group.label().isBlank() && !repeatsItsQuestion;
         if (hasHeading) {
@@ -105,9 +106,10 @@ boolean repeatsItsQuestion =
     }
 
     private void addList(FormField list, int level, String title, String hint) {
-ListTable table = new ListTable(nextCode(), list, list.valueIn(form.answers()), cells);
-String note = Stream.concat(Stream.of(hint, hints.of(list)), hints.ofColumns(table.columns()).stream()).collect(Collectors.joining("\n"));
-addHeading(level, texts.label(list, title), note.strip());
+        ListTable table = new ListTable(nextCode(), list, list.valueIn(form.answers()), cells);
+        String note = Stream.concat(Stream.of(hint, hints.of(list)), hints.ofColumns(table.columns()).stream())
+                .collect(Collectors.joining("\n"));
+        addHeading(level, texts.label(list, title), note.strip());
         lists.add(table.exported());
         blocks.add(table.block(form.finished()));
     }

@@ -68,9 +68,11 @@ final class ListTable {
                 .toList();
     }
 
-    List<FormField> columns() { return columns; }
+    List<FormField> columns() {
+        return columns;
+    }
 
-QuestionnaireExport.Table exported() {
+    QuestionnaireExport.Table exported() {
         return exported;
     }
 

@@ -10,6 +10,7 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.UUID;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.hito.creation.progress.PhaseStep;
 import org.hito.creation.progress.PhaseViews;
@@ -70,13 +71,12 @@ public class PhaseQuestionnaire {
     /** Stores what the document says, as the base for the file that comes back. The caller checks that the user is in the team. */
     public PrintDocument of(Initiative initiative, Phase phase) {
         QuestionnaireTexts texts = new QuestionnaireTexts(messages, LocaleContextHolder.getLocale());
+        Map<String, TeamStep> revised = phase == Phase.STRATEGY ? steps.inRevision(initiative) : Map.of();
         List<StepRow> rows = views.rows(initiative, phase).stream()
                 .filter(it -> it.step().kind() != PhaseStep.Kind.PROCEDURAL)
                 .toList();
-        Map<String, TeamStep> revised = phase == Phase.STRATEGY ? steps.inRevision(initiative) : Map.of();
-        List<TeamStep> found = rows.stream()
-                .map(it -> revised.getOrDefault(it.step().form(), it.found()))
-                .toList();
+        List<TeamStep> found =
+                revised.isEmpty() ? rows.stream().map(StepRow::found).toList() : List.copyOf(revised.values());
         List<AnsweredForm> forms = answers.of(initiative.id(), phase, found);
         FormDocuments files = files(initiative.id(), forms);
         Instant now = clock.instant();
@@ -84,12 +84,21 @@ public class PhaseQuestionnaire {
                 new Block.Bullets(
                         texts.of("phase.questions.instructions").lines().toList()),
                 new Block.Paragraph(Block.Style.NOTE, texts.of("phase.questions.introduction", dates.day(now)))));
+        String pending = IntStream.range(0, found.size())
+                .filter(it -> !forms.get(it).finished() && !found.get(it).step().personal())
+                .mapToObj(it -> String.valueOf(it + 1))
+                .collect(Collectors.joining(", "));
+        if (!pending.isEmpty() && forms.stream().anyMatch(AnsweredForm::finished)) {
+            blocks.add(1, new Block.Paragraph(Block.Style.LABEL, texts.of("phase.questions.pending", pending)));
+        }
         List<QuestionnaireExport.Step> exported = new ArrayList<>();
-        for (int i = 0; i < rows.size(); i++) {
+        for (int i = 0; i < found.size(); i++) {
             TeamStep step = found.get(i);
             String heading = (i + 1) + ". " + step.title();
-            blocks.add(new Block.Heading(1, step.step().form(), heading, state(rows.get(i), step, texts), false));
-            blocks.add(new Block.Paragraph(Block.Style.BODY, steps.purpose(step)));
+            String state = step.revision() instanceof StrategyRevision revision
+                    ? texts.of("revision.title", revision.number())
+                    : state(rows.get(i), texts);
+            blocks.add(new Block.Heading(1, step.step().form(), heading, state + "\n" + steps.purpose(step), false));
             if (step.step().personal()) {
                 blocks.add(new Block.Paragraph(Block.Style.NOTE, texts.of("phase.questions.personal")));
             } else {
@@ -105,7 +114,7 @@ public class PhaseQuestionnaire {
                         Stream.of(title, subtitle, footer), blocks.stream().flatMap(PhaseQuestionnaire::fixedTexts))
                 .flatMap(it -> WordContent.comparable(it).lines())
                 .collect(Collectors.toCollection(TreeSet::new));
-        String code = exports.add(initiative.id(), new QuestionnaireExport(phase, exported, lines));
+        String code = exports.add(initiative.id(), new QuestionnaireExport(phase, texts.language(), exported, lines));
         return new PrintDocument(
                 title,
                 subtitle + code,
@@ -130,10 +139,7 @@ public class PhaseQuestionnaire {
         };
     }
 
-    private static String state(StepRow row, TeamStep step, QuestionnaireTexts texts) {
-        if (step.revision() instanceof StrategyRevision revision) {
-            return texts.of("revision.title", revision.number());
-        }
+    private static String state(StepRow row, QuestionnaireTexts texts) {
         return texts.of(row.stateLabel()) + (row.note().isEmpty() ? "" : " · " + row.note());
     }
 

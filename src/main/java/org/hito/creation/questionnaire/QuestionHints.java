@@ -1,12 +1,10 @@
 package org.hito.creation.questionnaire;
 
-import org.hito.form.FieldType;
-
-
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.hito.form.FieldType;
 import org.hito.form.FormField;
 import org.hito.form.FormOption;
 import org.hito.form.FormSchema;
@@ -56,6 +54,7 @@ final class QuestionHints {
         return switch (field.type()) {
             case NUMBER -> field.unit().isEmpty() ? "" : texts.of("phase.questions.unit", field.unit());
             case DATE -> texts.of("phase.questions.date");
+            case SELECT, RADIO -> field.path().contains(".") ? "" : texts.of("phase.questions.one");
             case CHECKLIST, TAGLIST -> texts.of("phase.questions.several");
             case FILES -> texts.of("phase.questions.files");
             default -> "";

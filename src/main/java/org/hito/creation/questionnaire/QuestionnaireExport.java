@@ -1,6 +1,7 @@
 package org.hito.creation.questionnaire;
 
 import java.util.List;
+import java.util.Locale;
 import java.util.Set;
 import java.util.SortedSet;
 import org.hito.form.FormOption;
@@ -12,7 +13,7 @@ import tools.jackson.databind.node.ObjectNode;
  *
  * @param lines all its text outside the answers
  */
-public record QuestionnaireExport(Phase phase, List<Step> steps, SortedSet<String> lines) {
+public record QuestionnaireExport(Phase phase, Locale language, List<Step> steps, SortedSet<String> lines) {
 
     /**
      * @param answers with the ids of their rows

@@ -15,7 +15,8 @@ record QuestionnaireTexts(MessageSource messages, Locale language) {
     }
 
     /** The label of a question, which says if it is optional. */
-    String label(FormField field, String title) { return field.optional() ? title + " " + of("form.optional") : title;
+    String label(FormField field, String title) {
+        return field.optional() ? title + " " + of("form.optional") : title;
     }
 
     QuestionnaireExport.Field exported(FormField field) {

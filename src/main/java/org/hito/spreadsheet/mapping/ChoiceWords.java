@@ -46,8 +46,8 @@ public final class ChoiceWords {
             Stream.of(";", "[\n|•]", "[,/]").map(Pattern::compile).toList();
 
     private static final Pattern CONJUNCTION = Pattern.compile(" (?:y|e|and) ");
-    private static final Pattern REMARK = Pattern.compile("(?s)( \\(|: ).*");
-    private static final Pattern PLURAL = Pattern.compile("(?<=\\p{L}{3})(ies|es|s|e|y)\\b");
+    private static final Pattern REMARK = Pattern.compile("(?s)( \\(|[:,] ).*");
+    private static final Pattern PLURAL = Pattern.compile("(?<=\\p{L}{3})(ies|[aeo]s|s|[aeoy])\\b");
     private static final int LONGEST_LIST = 2_000;
 
     /** One way to compare a cell with the options. */
@@ -141,7 +141,7 @@ public final class ChoiceWords {
         return value -> words.getOrDefault(value, List.of()).stream();
     }
 
-    /** Equal for a word's singular and its plural. */
+    /** Equal for a word's singular and its plural, in either gender. */
     private static String singular(String text) {
         return PLURAL.matcher(NameNormaliser.of(text)).replaceAll("");
     }

@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.stream.Collectors;
 import org.hito.form.FormField;
 import org.hito.form.PasteSource;
@@ -88,14 +87,6 @@ final class PasteReport {
         messages.addAll(general);
         ProblemGroup.of(inRows.stream()).forEach(it -> messages.add(describe(it)));
         return List.copyOf(messages);
-    }
-
-    /** The labels of the columns in which a cell of this line was not taken whole. */
-    Set<String> notTaken(Sheet.Line line) {
-        return inRows.stream()
-                .filter(it -> it.row() == line.number() && !it.message().equals("paste.assumed"))
-                .map(ProblemGroup.Occurrence::place)
-                .collect(Collectors.toSet());
     }
 
     String quote(String words) {

@@ -1,11 +1,15 @@
 package org.hito.workflow.paste;
 
-import java.util.ArrayList;
+import java.text.DecimalFormatSymbols;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import org.hito.form.FormField;
+import org.hito.form.typed.DateOrder;
+import org.hito.form.typed.DecimalSign;
 import org.hito.spreadsheet.mapping.Answers;
 import org.hito.spreadsheet.table.Cell;
 import org.hito.spreadsheet.table.Sheet;
@@ -21,9 +25,10 @@ public class PastedCells {
 
     /**
      * @param values by field key. They include a currency that an amount names
-     * @param notTaken the texts, or their parts, that are no value of their field
+     * @param notTaken the fields whose text, or a part of it, is none of their values
+     * @param assumed those whose value says more or less than the text, as a day does for a month
      */
-    public record Read(ObjectNode values, Map<FormField, String> notTaken) {}
+    public record Read(ObjectNode values, Set<FormField> notTaken, Set<FormField> assumed) {}
 
     private final MessageSource texts;
 
@@ -32,42 +37,44 @@ public class PastedCells {
     }
 
     /**
-     * A column's cells together decide how its dates and numbers are written.
+     * Reads one row apart from all others, so that a slip in one cannot change how another is read. The day comes first.
      *
      * @param list the list or group that the fields belong to
+     * @param language decides whether 1.250 has decimals, where a field allows them
      */
-    public List<Read> read(FormField list, List<Map<FormField, String>> rows) {
-        List<FormField> fields =
-                rows.stream().flatMap(it -> it.keySet().stream()).distinct().toList();
+    public Read read(FormField list, Map<FormField, String> cells, Locale language) {
         Map<FormField, Integer> columns = new LinkedHashMap<>();
-        fields.forEach(it -> columns.put(it, columns.size()));
-        List<Sheet.Line> lines = new ArrayList<>();
-        rows.forEach(row -> lines.add(new Sheet.Line(
-                lines.size() + 1,
-                fields.stream().map(it -> row.getOrDefault(it, "")).toList())));
-        Sheet sheet =
-                new Sheet("", fields.stream().map(FormField::label).toList(), List.of(), lines, List.of(), List.of());
+        Answers notation = Answers.NONE.with(Answers.DATE_ORDER, DateOrder.DMY);
+        char decimal = DecimalFormatSymbols.getInstance(language).getDecimalSeparator();
+        for (Map.Entry<FormField, String> cell : cells.entrySet()) {
+            FormField field = cell.getKey();
+            if (!field.money()
+                    && field.validation().decimalDigits() > 0
+                    && cell.getValue().matches("\\D*\\d{1,3}[" + decimal + "]\\d{3}\\D*")) {
+                notation = notation.with(
+                        Answers.DECIMAL + "." + Sheet.letter(columns.size()),
+                        decimal == ',' ? DecimalSign.COMMA : DecimalSign.POINT);
+            }
+            columns.put(field, columns.size());
+        }
+        Sheet.Line line = new Sheet.Line(1, List.copyOf(cells.values()));
+        List<String> labels = cells.keySet().stream().map(FormField::label).toList();
+        Sheet sheet = new Sheet("", labels, List.of(), List.of(line), List.of(), List.of());
         PasteReport report = new PasteReport(texts);
-        Choices choices = new Choices(texts);
-        PastedValues values = new PastedValues(list, sheet, columns, choices, Answers.NONE, report);
-        return lines.stream()
-                .map(line -> checked(values.read(line), rows.get(line.number() - 1), report.notTaken(line)))
-                .toList();
-    }
-
-    private static Read checked(ObjectNode values, Map<FormField, String> cells, Set<String> reported) {
-        Map<FormField, String> notTaken = new LinkedHashMap<>();
-        cells.forEach((field, text) -> {
-            JsonNode value = values.path(field.key());
-            boolean valid = value.isMissingNode() || isValid(field, value);
-            if (!valid) {
-                values.remove(field.key());
+        Read read = new Read(
+                new PastedValues(list, sheet, columns, new Choices(texts), notation, report).read(line),
+                new HashSet<>(),
+                new HashSet<>());
+        for (FormField field : cells.keySet()) {
+            if (read.values().has(field.key()) && !isValid(field, read.values().path(field.key()))) {
+                read.values().remove(field.key());
+                read.notTaken().add(field);
+            } else if (report.mentions(line, field)) {
+                boolean taken = !field.type().isChoice() && read.values().has(field.key());
+                (taken ? read.assumed() : read.notTaken()).add(field);
             }
-            if (!valid || reported.contains(field.label())) {
-                notTaken.put(field, text);
-            }
-        });
-        return new Read(values, notTaken);
+        }
+        return read;
     }
 
     private static boolean isValid(FormField field, JsonNode value) {

@@ -76,6 +76,11 @@ public final class Consultant {
         return this;
     }
 
+    Consultant removeTable(String list) {
+        file.removeBodyElement(file.getPosOfTable(row(list).getTable()));
+        return this;
+    }
+
     Consultant addParagraph(String text) {
         file.createParagraph().createRun().setText(text);
         return this;

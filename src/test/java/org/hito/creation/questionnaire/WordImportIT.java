@@ -119,6 +119,64 @@ class WordImportIT {
     }
 
     @Test
+    void aLaterVersionOfAFileBringsOnlyWhatChangedInIt() {
+        byte[] file = word.download("es");
+        String list = word.code(file, STEP, LIST);
+        Consultant consultant = new Consultant(file)
+                .answer(word.code(file, STEP, "adopt"), "Un sello de origen común")
+                .answer(word.code(file, STEP, "avoid"), "Depender de un solo aportante");
+        for (int row = 0; row < 3; row++) {
+            consultant
+                    .cell(list, row, heading(file, list, 0), "Caso " + row)
+                    .cell(list, row, heading(file, list, 1), "País " + row)
+                    .cell(list, row, heading(file, list, 2), "Duplicó sus ventas en " + row + " años");
+        }
+        word.confirm(word.upload(consultant.save()));
+        team.draft(STEP, Map.of("avoid", "Las cuotas"));
+
+        JsonNode result = word.confirm(word.upload(consultant
+                .answer(word.code(file, STEP, "adopt"), "Una marca")
+                .cell(list, 0, heading(file, list, 0), "Caso del cacao")
+                .removeRow(list, 1)
+                .save()));
+
+        assertThat(result.path("earlierVersion").asString()).isEqualTo("respuestas.docx");
+        assertThat(result.path("conflicts")).isEmpty();
+        assertThat(result.path("changes").findValuesAsString("kind"))
+                .containsExactly("CHANGED", "ROW_REMOVED", "CHANGED");
+        assertThat(team.data(STEP).path(LIST).findValuesAsString("name")).containsExactly("Caso del cacao", "Caso 2");
+        assertThat(team.data(STEP).path("avoid").asString()).isEqualTo("Las cuotas");
+        assertThat(word.upload(consultant.removeTable(list).save()).path("changes"))
+                .isEmpty();
+    }
+
+    @Test
+    void oneRowsSlipDoesNotChangeHowAnotherIsRead() {
+        byte[] file = word.download("es");
+        String list = word.code(file, STEP, LIST);
+        String heading = word.exportOf(file).steps().stream()
+                .flatMap(it -> it.lists().stream())
+                .flatMap(it -> it.columns().stream())
+                .filter(it -> it.path().equals(LIST + ".studiedOn"))
+                .findFirst()
+                .orElseThrow()
+                .label();
+
+        JsonNode result = word.confirm(word.upload(new Consultant(file)
+                .cell(list, 0, heading, "05-12-2025")
+                .cell(list, 1, heading, "12/15/2025")
+                .cell(list, 2, heading, "marzo de 2025")
+                .save()));
+
+        assertThat(team.data(STEP).findValuesAsString("studiedOn")).containsExactly("2025-12-05", "2025-03-31");
+        assertThat(unread(result)).containsExactly("NOT_UNDERSTOOD 12/15/2025", "ASSUMED marzo de 2025");
+        assertThat(api.page(
+                        stage.director(), word.path() + "/" + result.path("id").asString()))
+                .containsSubsequence(
+                        "No se toma del archivo (1)", "12/15/2025", "Para precisar en los pasos (1)", "marzo de 2025");
+    }
+
+    @Test
     void whatIsNotTakenIsNamed() {
         team.draft("assess-environment", Map.of("firmCount", 40));
         byte[] file = word.download("es");
@@ -130,14 +188,22 @@ class WordImportIT {
                 .cell(actors, 0, heading(file, actors, 0), "Alcaldía de Neiva")
                 .cell(actors, 0, heading(file, actors, 1), "PUBLIC_LOCAL")
                 .cell(actors, 0, "Tamaño", "Grande")
-                .cell(actors, 1, heading(file, actors, 0), "Los Pinos").cell(actors, 1, heading(file, actors, 1), "Parroquia").addParagraph("Falta hablar con el gremio")
+                .cell(actors, 1, heading(file, actors, 0), "Los Pinos")
+                .cell(actors, 1, heading(file, actors, 1), "Parroquia")
+                .addParagraph("Falta hablar con el gremio")
                 .save()));
 
         assertThat(unread(result))
-                .hasSize(5).contains("CHOICE_IN_DOUBT Parroquia", "NOT_UNDERSTOOD bastantes", "NOT_ASKED Grande", "OUTSIDE_ANSWERS Falta hablar con el gremio")
-                .anyMatch(it -> it.startsWith("NOT_UNDERSTOOD X ☐ Alta"));
+                .hasSize(5)
+                .contains(
+                        "CHOICE_IN_DOUBT Parroquia",
+                        "NOT_UNDERSTOOD bastantes",
+                        "NOT_ASKED Grande",
+                        "OUTSIDE_ANSWERS Falta hablar con el gremio")
+                .anyMatch(it -> it.startsWith("SEVERAL_CHOICES X ☐ Alta"));
         assertThat(team.data("assess-environment").path("firmCount").asInt()).isEqualTo(40);
-assertThat(api.page(stage.director(), team.home() + "/steps/identify-actors/draft")).contains("Los Pinos", "Parroquia");
+        assertThat(api.page(stage.director(), team.home() + "/steps/identify-actors/draft"))
+                .contains("Los Pinos", "Parroquia");
     }
 
     @Test

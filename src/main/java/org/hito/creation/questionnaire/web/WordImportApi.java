@@ -1,18 +1,16 @@
 package org.hito.creation.questionnaire.web;
 
-import org.hito.platform.problem.BadInput;
 import io.swagger.v3.oas.annotations.Hidden;
-import org.hito.creation.progress.TeamSteps;
-
-
 import io.swagger.v3.oas.annotations.Operation;
 import java.io.IOException;
 import java.net.URI;
 import org.hito.command.NotACommand;
 import org.hito.creation.progress.PhaseViews;
+import org.hito.creation.progress.TeamSteps;
 import org.hito.creation.questionnaire.wordimport.WordImport;
 import org.hito.creation.questionnaire.wordimport.WordImports;
 import org.hito.platform.past.TodayOnly;
+import org.hito.platform.problem.BadInput;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.MediaType;
 import org.springframework.http.ResponseEntity;
@@ -31,9 +29,11 @@ import org.springframework.web.multipart.MultipartFile;
 @NotACommand(NotACommand.Reason.UPLOAD)
 class WordImportApi {
 
-    private final WordImports imports; private final TeamSteps steps;
+    private final WordImports imports;
+    private final TeamSteps steps;
 
-    WordImportApi(WordImports imports, TeamSteps steps) { this.steps = steps;
+    WordImportApi(WordImports imports, TeamSteps steps) {
+        this.steps = steps;
         this.imports = imports;
     }
 
@@ -49,11 +49,14 @@ class WordImportApi {
     }
 
     /** Rejects a request without a file, after the permission check. */
-@Hidden
-@PostMapping
-void withoutFile(@PathVariable String id) { steps.initiativeOfTeam(id); throw new BadInput("problem.import-no-file"); }
+    @Hidden
+    @PostMapping
+    void withoutFile(@PathVariable String id) {
+        steps.initiativeOfTeam(id);
+        throw new BadInput("problem.import-no-file");
+    }
 
-@GetMapping("/{import}")
+    @GetMapping("/{import}")
     @TodayOnly
     @Operation(summary = "Read the preview or the result of an uploaded questionnaire; for its uploader")
     WordImport wordImport(@PathVariable String id, @PathVariable String phase, @PathVariable("import") String upload) {

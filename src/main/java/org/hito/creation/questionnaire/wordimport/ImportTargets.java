@@ -27,9 +27,27 @@ class ImportTargets {
 
     sealed interface Target {}
 
-    /** @param save merges the input into the draft */
-    record Writable(String title, PreparedForm form, Draft draft, boolean correction, String url, Consumer<DraftInput> save)
-            implements Target {}
+    /**
+     * @param name identifies a draft that can be discarded; empty for that of a phase
+     * @param exists false for a correction that has no draft yet
+     * @param save merges the input into the draft
+     */
+    record Writable(
+            String title,
+            String name,
+            boolean exists,
+            PreparedForm form,
+            Draft draft,
+            boolean correction,
+            String url,
+            Consumer<DraftInput> save)
+            implements Target {
+
+        /** Whether it has received what an earlier file sent. */
+        boolean has(WordImportTable.Sent sent) {
+            return sent.draft().isEmpty() || (exists && sent.draft().equals(name));
+        }
+    }
 
     record Closed(ProblemException reason) implements Target {}
 
@@ -86,10 +104,26 @@ class ImportTargets {
             return new Closed(StateConflict.harmless("word-import.task-taken"));
         }
         StepDraft draft = drafts.read(step);
-        return new Writable(step.title(), draft.form(), draft.draft(), false, step.step().path(), input -> stepDrafts.save(draft, input));
+        return new Writable(
+                step.title(),
+                step.revision() == null ? "" : step.revision().id().toString(),
+                true,
+                draft.form(),
+                draft.draft(),
+                false,
+                step.step().path(),
+                input -> stepDrafts.save(draft, input));
     }
 
-    private Writable correction(TeamStep step, PreparedForm form, String page) { return new Writable(step.title(), 
-                form, correctionDrafts.current(form), true, page, input -> correctionDrafts.adopt(form, input));
+    private Writable correction(TeamStep step, PreparedForm form, String page) {
+        return new Writable(
+                step.title(),
+                "correction/" + step.reader(),
+                correctionDrafts.exists(form),
+                form,
+                correctionDrafts.current(form),
+                true,
+                page,
+                input -> correctionDrafts.adopt(form, input));
     }
 }

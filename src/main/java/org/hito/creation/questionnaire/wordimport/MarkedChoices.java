@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.apache.commons.lang3.StringUtils;
+import org.apache.commons.lang3.Strings;
 import org.hito.form.FormOption;
 
 /**
@@ -32,7 +32,7 @@ record MarkedChoices(List<String> chosen, List<String> words) {
         List<String> words = new ArrayList<>();
         for (String line : comparable(cell).split("\n")) {
             FormOption choice = choiceIn(line, choices).orElse(null);
-            String rest = choice == null ? line : StringUtils.replaceOnce(line, comparable(choice.label()), " ");
+            String rest = choice == null ? line : Strings.CS.replaceOnce(line, comparable(choice.label()), " ");
             String remark = DECORATION
                     .matcher(MARK.matcher(rest).replaceAll(""))
                     .replaceAll("")

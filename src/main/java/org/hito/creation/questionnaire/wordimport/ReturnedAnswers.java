@@ -26,8 +26,8 @@ import org.hito.form.RowIds;
 import org.hito.form.RowNames;
 import org.hito.form.RowRule;
 import org.hito.workflow.draft.Draft;
-import org.hito.workflow.paste.PastedCells;
 import org.hito.workflow.task.form.TaskForms.PreparedForm;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -44,27 +44,31 @@ final class ReturnedAnswers {
     private final ObjectNode answers;
     private final List<Entry> written = new ArrayList<>();
 
-    /** @param current the step's draft today */
+    /**
+     * @param current the step's draft today
+     * @param earlier what an earlier version of the same file sent, or null
+     */
     ReturnedAnswers(
             PreparedForm form,
             Draft current,
             QuestionnaireExport.Step exported,
-            PastedCells pasted,
+            @Nullable ObjectNode earlier,
+            ReturnedValues values,
             UnreadTexts unread) {
         this.schema = form.schema();
         this.initial = form.initial();
         this.exported = exported;
         this.current = current.shown();
-        this.values = new ReturnedValues(pasted, unread);
+        this.values = values;
         this.unread = unread;
-        // The form may have changed since the export.
-        this.base = withCurrentIds(FormDataValidator.carriedOver(schema, RowIds.removedFrom(exported.answers())));
-        this.answers = base.deepCopy();
+        this.answers = asToday(exported.answers());
+        this.base = earlier == null ? answers.deepCopy() : asToday(earlier);
     }
 
-    /** A row whose id the draft has lost, as when a program completed the step, is recognised by its content or name. */
-    private ObjectNode withCurrentIds(ObjectNode plain) {
-        ListIds exportedIds = ListIds.of(exported.answers());
+    /** The answers for the form of today. A row whose id the draft has lost, as when a program completed the step, is recognised by its content or name. */
+    private ObjectNode asToday(ObjectNode stored) {
+        ObjectNode plain = FormDataValidator.carriedOver(schema, RowIds.removedFrom(stored));
+        ListIds exportedIds = ListIds.of(stored);
         Set<String> currentIds = new HashSet<>(current.findValuesAsString(RowIds.KEY));
         ObjectNode known = exportedIds.applyTo(plain);
         known.findParents(RowIds.KEY).stream()
@@ -78,7 +82,8 @@ final class ReturnedAnswers {
     }
 
     /** Call it once. */
-    Draft with(ReturnedFile.Step changes) {
+    Draft with(ReturnedFile file) {
+        ReturnedFile.Step changes = file.step(exported.form());
         List<Entry> entries = new ArrayList<>();
         for (QuestionnaireExport.Question question : exported.questions()) {
             String text = changes.answers().get(question.field().path());
@@ -92,6 +97,17 @@ final class ReturnedAnswers {
         for (Table table : exported.lists()) {
             Optional.ofNullable(changes.lists().get(table.list().path())).ifPresent(rows -> writeList(table, rows));
         }
+        Stream.concat(
+                        exported.questions().stream()
+                                .filter(it -> file.missing().contains(it.code()))
+                                .map(it -> it.field().path()),
+                        exported.lists().stream()
+                                .filter(it -> file.missing().contains(it.code()))
+                                .map(it -> it.list().path()))
+                .flatMap(it -> schema.field(it).stream())
+                .filter(it -> !it.valueIn(base).isMissingNode())
+                .forEach(it -> holder(answers, it.path())
+                        .set(it.key(), it.valueIn(base).deepCopy()));
         nameHiddenAnswers();
         return Draft.of(schema, initial, answers);
     }
@@ -146,7 +162,6 @@ final class ReturnedAnswers {
         }
         List<ObjectNode> before = RowIds.rows(list.valueIn(answers));
         List<ObjectNode> rows = new ArrayList<>();
-        List<Entry> entries = new ArrayList<>();
         for (ReturnedFile.Row line : list.hasOwnRows() ? returned : withEmptiedRows(table, returned)) {
             Integer index = line.index();
             boolean known = index != null && index < before.size();
@@ -160,6 +175,7 @@ final class ReturnedAnswers {
                 continue;
             }
             rows.add(row);
+            List<Entry> entries = new ArrayList<>();
             for (QuestionnaireExport.Field column : table.columns()) {
                 Optional.ofNullable(line.cells().get(column.path()))
                         .flatMap(text -> entry(
@@ -171,10 +187,11 @@ final class ReturnedAnswers {
                                 place + " › " + rowName(table, line, rows.size()) + " › " + column.label()))
                         .ifPresent(entries::add);
             }
+            write(list, entries);
         }
-        write(list, entries);
         if (list.hasOwnRows()) {
-            identifyNewRows(list, rows, before);
+            new NewRowIds(list, rows, before)
+                    .assign(RowIds.rows(list.valueIn(base)), RowIds.rows(list.valueIn(current)));
             holder(answers, list.path()).putArray(list.key()).addAll(rows);
         }
     }
@@ -201,32 +218,6 @@ final class ReturnedAnswers {
         return FormField.flatten(list.children()).stream()
                 .filter(it -> it.readonly() && then.has(it.key()))
                 .allMatch(it -> FormVersion.isSame(then.path(it.key()), today.path(it.key())));
-    }
-
-    /**
- * A new row's id follows from its name, so that a file that comes back twice does not add it twice. Where different
- * rows often have one name, as an organisation's commitments do, it follows from the whole row.
- */
-    private void identifyNewRows(FormField list, List<ObjectNode> rows, List<ObjectNode> before) {
-        Set<String> taken = before.stream().map(RowIds::of).collect(Collectors.toCollection(HashSet::new));
-        List<ObjectNode> today = RowIds.rows(list.valueIn(current));
-        for (ObjectNode row : rows) {
-            if (RowIds.of(row).isEmpty()) {
-                String name = RowNames.caption(list).filter(it -> !it.isReference() && (!it.holdsOrganisation() || list.listsParticipants()))
-                        .map(it -> RowNames.normalised(it, row.path(it.key())))
-                        .filter(it -> !it.isEmpty())
-                        .orElseGet(row::toString);
-                String id = today.stream()
-                        .filter(it -> !taken.contains(RowIds.of(it)) && PastedCells.isSameRow(list, it, row))
-                        .map(RowIds::of)
-                        .findFirst()
-                        .orElse(RowIds.from(list.path() + name));
-                while (!taken.add(id)) {
-                    id = RowIds.from(id);
-                }
-                row.put(RowIds.KEY, id);
-            }
-        }
     }
 
     /** The file shows every question, but the form asks some only after certain answers. */

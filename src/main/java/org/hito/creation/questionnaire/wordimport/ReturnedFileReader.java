@@ -4,11 +4,13 @@ import static org.hito.platform.print.word.WordContent.comparable;
 
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.hito.creation.questionnaire.QuestionnaireExport;
@@ -30,6 +32,7 @@ final class ReturnedFileReader {
     private final Map<String, Asked> questions = new HashMap<>();
     private final Map<String, ReturnedList> lists = new LinkedHashMap<>();
     private final Map<Step, Map<String, String>> answers = new IdentityHashMap<>();
+    private final Set<String> missing = new HashSet<>();
     private final UnreadTexts unread = new UnreadTexts();
 
     /** The list that the current table holds. */
@@ -47,6 +50,8 @@ final class ReturnedFileReader {
             step.questions().forEach(it -> questions.put(it.code(), new Asked(step, it)));
             step.lists().forEach(it -> lists.put(it.code(), new ReturnedList(step, it, unread)));
         }
+        missing.addAll(questions.keySet());
+        missing.addAll(lists.keySet());
     }
 
     static ReturnedFile read(WordContent content, QuestionnaireExport export, String exportCode) {
@@ -82,8 +87,10 @@ final class ReturnedFileReader {
         ReturnedList headed = lists.get(code);
         if (asked != null && cells.size() > 2 && hasLabel(cells.get(1), asked.question())) {
             list = null;
+            missing.remove(code);
             addAnswer(asked, cells);
         } else if (headed != null && headed.readHeadings(cells)) {
+            missing.remove(code);
             list = headed;
             lastList = headed;
             place = headed.place();
@@ -157,6 +164,6 @@ final class ReturnedFileReader {
                 steps.add(new ReturnedFile.Step(step.form(), changed, changedLists));
             }
         }
-        return new ReturnedFile(steps, unread.list());
+        return new ReturnedFile(steps, missing, unread.list());
     }
 }

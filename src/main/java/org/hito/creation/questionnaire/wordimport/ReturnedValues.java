@@ -1,15 +1,12 @@
 package org.hito.creation.questionnaire.wordimport;
 
-import org.hito.command.FormVersion;
-
-
 import java.util.ArrayList;
-import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.stream.Stream;
+import org.hito.command.FormVersion;
 import org.hito.creation.questionnaire.QuestionnaireExport;
 import org.hito.form.FieldType;
 import org.hito.form.FormField;
@@ -38,43 +35,31 @@ final class ReturnedValues {
             String place) {}
 
     private final PastedCells pasted;
+    private final Locale language;
     private final UnreadTexts unread;
 
-    ReturnedValues(PastedCells pasted, UnreadTexts unread) {
+    ReturnedValues(PastedCells pasted, Locale language, UnreadTexts unread) {
         this.pasted = pasted;
+        this.language = language;
         this.unread = unread;
     }
 
     /**
      * A text that is not understood leaves the value as it was.
      *
-     * @param parent the list or group whose fields the entries have, all on one level
+     * @param parent the list or group whose fields the entries have
+     * @param entries all with the same holder
      */
     void write(FormField parent, List<Entry> entries) {
-        Map<ObjectNode, Map<FormField, String>> rows = new IdentityHashMap<>();
-        List<ObjectNode> holders = new ArrayList<>();
-        Map<Entry, MarkedChoices> marks = new IdentityHashMap<>();
-        for (Entry entry : entries) {
-            MarkedChoices marked = marks(entry);
-            marks.put(entry, marked);
-            if (rows.putIfAbsent(entry.holder(), new LinkedHashMap<>()) == null) {
-                holders.add(entry.holder());
-            }
-            Objects.requireNonNull(rows.get(entry.holder())).put(entry.field(), String.join("\n", marked.words()));
-        }
-        Map<ObjectNode, PastedCells.Read> read = new IdentityHashMap<>();
-        List<PastedCells.Read> results =
-                pasted.read(parent, holders.stream().map(rows::get).toList());
-        holders.forEach(it -> read.put(it, results.get(read.size())));
-        entries.forEach(
-                it -> write(it, Objects.requireNonNull(marks.get(it)), Objects.requireNonNull(read.get(it.holder())), parent.type() == FieldType.LIST));
+        Map<FormField, String> words = new LinkedHashMap<>();
+        entries.forEach(it -> words.put(it.field(), String.join("\n", marks(it).words())));
+        PastedCells.Read read = pasted.read(parent, words, language);
+        entries.forEach(it -> write(it, marks(it), read, parent.type() == FieldType.LIST));
         // An amount can name the currency of its row.
-        read.forEach((holder, row) -> row.values().forEachEntry((key, value) -> {
-            if (entries.stream()
-                    .noneMatch(it -> it.holder() == holder && it.field().key().equals(key))) {
-                holder.set(key, value);
-            }
-        }));
+        entries.getFirst()
+                .holder()
+                .setAll(read.values()
+                        .remove(words.keySet().stream().map(FormField::key).toList()));
     }
 
     private static MarkedChoices marks(Entry entry) {
@@ -93,14 +78,22 @@ final class ReturnedValues {
     private void write(Entry entry, MarkedChoices marks, PastedCells.Read read, boolean inList) {
         FormField field = entry.field();
         JsonNode typed = read.values().path(field.key());
-        String notTaken = read.notTaken().get(field);
-        if (notTaken != null && inList && marks.chosen().isEmpty() && typed.isMissingNode() && field.isUnknownChoice(StringNode.valueOf(notTaken)) && FormVersion.isEmpty(entry.holder().path(field.key()))) {
- // As after a paste, the list asks what the word means.
- entry.holder().put(field.key(), notTaken);
- unread.add(UnreadReason.CHOICE_IN_DOUBT, entry.place(), notTaken);
- return;
-}
-if (notTaken != null) {
+        String notTaken = read.notTaken().contains(field) ? String.join("\n", marks.words()) : null;
+        if (read.assumed().contains(field)) {
+            unread.add(UnreadReason.ASSUMED, entry.place(), entry.text());
+        }
+        if (notTaken != null
+                && inList
+                && marks.chosen().isEmpty()
+                && typed.isMissingNode()
+                && field.isUnknownChoice(StringNode.valueOf(notTaken))
+                && FormVersion.isEmpty(entry.holder().path(field.key()))) {
+            // As after a paste, the list asks what the word means.
+            entry.holder().put(field.key(), notTaken);
+            unread.add(UnreadReason.CHOICE_IN_DOUBT, entry.place(), notTaken);
+            return;
+        }
+        if (notTaken != null) {
             unread.add(UnreadReason.NOT_UNDERSTOOD, entry.place(), notTaken);
         }
         List<JsonNode> values = new ArrayList<>();
@@ -123,7 +116,10 @@ if (notTaken != null) {
         } else if (values.size() == 1 && !field.isUnknownChoice(values.getFirst())) {
             entry.holder().set(field.key(), values.getFirst());
         } else {
-            unread.add(UnreadReason.NOT_UNDERSTOOD, entry.place(), entry.text());
+            unread.add(
+                    values.size() > 1 ? UnreadReason.SEVERAL_CHOICES : UnreadReason.NOT_UNDERSTOOD,
+                    entry.place(),
+                    entry.text());
         }
     }
 

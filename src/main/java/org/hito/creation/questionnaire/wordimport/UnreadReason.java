@@ -1,6 +1,6 @@
 package org.hito.creation.questionnaire.wordimport;
 
-/** Why something in a returned file goes into no draft. */
+/** Why something in a returned file is not taken as it stands. */
 public enum UnreadReason {
     OUTSIDE_ANSWERS,
     COMMENT,
@@ -11,9 +11,16 @@ public enum UnreadReason {
     UNKNOWN_COLUMN,
     SECOND_ANSWER,
     NOT_UNDERSTOOD,
-    CHOICE_IN_DOUBT,
-NOT_ASKED,
+    SEVERAL_CHOICES,
+    NOT_ASKED,
     NOT_WRITABLE,
     NO_ROOM,
-    STEP_CLOSED
+    STEP_CLOSED,
+    CHOICE_IN_DOUBT,
+    ASSUMED;
+
+    /** Whether the text does go into the draft, where somebody should check it. */
+    boolean isKept() {
+        return this == CHOICE_IN_DOUBT || this == ASSUMED;
+    }
 }

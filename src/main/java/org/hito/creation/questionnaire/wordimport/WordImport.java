@@ -13,6 +13,9 @@ public record WordImport(
         String fileName,
         boolean confirmed,
 
+        @Schema(description = "The name of the confirmed file of which this is a later version") @Nullable
+        String earlierVersion,
+
         @Schema(description = "The steps that have changes or conflicts")
         List<Step> steps,
 
@@ -69,6 +72,11 @@ public record WordImport(
                 .filter(it -> it.step().equals(step.step()))
                 .map(it -> new ValueDifference(it.label(), it.before(), it.after()))
                 .toList();
+    }
+
+    /** @param kept whether to list what goes into the drafts for somebody to check, or the rest */
+    public List<Unread> unreadTexts(boolean kept) {
+        return unread.stream().filter(it -> it.reason().isKept() == kept).toList();
     }
 
     public List<Change> conflictsOf(Step step) {

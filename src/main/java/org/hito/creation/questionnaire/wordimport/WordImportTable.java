@@ -1,8 +1,12 @@
 package org.hito.creation.questionnaire.wordimport;
 
+import java.sql.ResultSet;
+import java.sql.SQLException;
 import java.sql.Timestamp;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import org.hito.identity.erasure.DataErased;
@@ -14,8 +18,9 @@ import org.springframework.context.event.EventListener;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
-/** Stores what was read from the current user's uploads. The files themselves are not kept. */
+/** Stores what was read from uploads. The files themselves are not kept. */
 @Component
 class WordImportTable {
 
@@ -27,7 +32,13 @@ class WordImportTable {
             String export,
             String fileName,
             ReturnedFile file,
-            @Nullable WordImport result) {}
+            @Nullable Result result) {}
+
+    /** @param sent by form, including the steps that only an earlier version of the file has written */
+    record Result(WordImport shown, Map<String, Sent> sent) {}
+
+    /** @param draft see {@link ImportTargets.Writable} */
+    record Sent(String draft, ObjectNode answers) {}
 
     private final JdbcClient jdbc;
     private final JsonMapper json;
@@ -52,25 +63,33 @@ class WordImportTable {
     }
 
     Optional<Upload> find(UUID initiative, Phase phase, UUID id) {
-        return jdbc.sql("""
-                        SELECT export, file_name, content, result FROM creation_word_import
-                        WHERE id = ? AND initiative = ? AND phase = ? AND person = ?
-                        """)
+        return jdbc.sql(
+                        "SELECT * FROM creation_word_import WHERE id = ? AND initiative = ? AND phase = ? AND person = ?")
                 .params(id, initiative, phase.name(), currentUser.person())
-                .query((row, _) -> new Upload(
-                        id,
-                        row.getString("export"),
-                        row.getString("file_name"),
-                        json.readValue(row.getString("content"), ReturnedFile.class),
-                        row.getString("result") instanceof String result
-                                ? json.readValue(result, WordImport.class)
-                                : null))
+                .query(this::upload)
                 .optional();
     }
 
-    void confirm(WordImport result) {
-        jdbc.sql("UPDATE creation_word_import SET result = ? WHERE id = ?")
-                .params(json.writeValueAsString(result), result.id())
+    /** Anybody's confirmed files of one download, the newest first. */
+    List<Upload> confirmed(UUID initiative, String export) {
+        return jdbc.sql("""
+                        SELECT * FROM creation_word_import WHERE initiative = ? AND export = ? AND result IS NOT NULL
+                        ORDER BY position DESC LIMIT 20
+                        """).params(initiative, export).query(this::upload).list();
+    }
+
+    private Upload upload(ResultSet row, int number) throws SQLException {
+        return new Upload(
+                row.getObject("id", UUID.class),
+                row.getString("export"),
+                row.getString("file_name"),
+                json.readValue(row.getString("content"), ReturnedFile.class),
+                row.getString("result") instanceof String result ? json.readValue(result, Result.class) : null);
+    }
+
+    void confirm(UUID id, Result result) {
+        jdbc.sql("UPDATE creation_word_import SET result = ?, position = DEFAULT WHERE id = ?")
+                .params(json.writeValueAsString(result), id)
                 .update();
     }
 
@@ -80,9 +99,10 @@ class WordImportTable {
         jdbc.sql("DELETE FROM creation_word_import").update();
     }
 
+    /** A confirmed one stays as long as its export. */
     @OnTheHour
     public void deleteExpired() {
-        jdbc.sql("DELETE FROM creation_word_import WHERE uploaded_at < ?")
+        jdbc.sql("DELETE FROM creation_word_import WHERE result IS NULL AND uploaded_at < ?")
                 .param(Timestamp.from(clock.instant().minus(RETENTION)))
                 .update();
     }
