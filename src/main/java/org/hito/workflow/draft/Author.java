@@ -13,6 +13,19 @@ record Author(@Nullable UUID person, String page, long revision) {
 
     static final Author UNKNOWN = new Author(null, "", 0);
 
+    private static final String FILE = "file/";
+
+    /** An uploaded file writes like a page. No page's id has a slash. */
+    static String pageOfFile(UUID upload, String name) {
+        return FILE + upload + "/" + name;
+    }
+
+    /** The name of the file that its person uploaded, or null if the value was typed. */
+    @Nullable
+    String file() {
+        return page.startsWith(FILE) ? page.split("/", 3)[2] : null;
+    }
+
     /** Whether the other author knows this one's value, because it was typed on the same page, and no later. */
     boolean isKnownTo(Author other) {
         return isOnPageOf(other) && revision <= other.revision;

@@ -28,6 +28,7 @@ import tools.jackson.databind.node.ObjectNode;
  * @param row the name or number of its row; empty outside a list
  * @param before of a conflict, the value that is kept beside the field. Rows come in an array
  * @param author of a conflict's kept value, if known
+ * @param file the name of the uploaded file that the kept value came from, if any
  */
 public record DraftDifference(
         Kind kind,
@@ -35,7 +36,8 @@ public record DraftDifference(
         String row,
         JsonNode before,
         JsonNode after,
-        @Nullable UUID author) {
+        @Nullable UUID author,
+        @Nullable String file) {
 
     public enum Kind {
         CHANGED,
@@ -91,14 +93,16 @@ public record DraftDifference(
                         row,
                         conflict.value(),
                         cell.value(),
-                        conflict.author().person()));
+                        conflict.author().person(),
+                        conflict.author().file()));
             }
         }
         for (Cell cell : cells.values()) {
             Cell earlier = old.get(cell.path());
             if (earlier != null && !contested.contains(cell.path()) && !cell.hasSameValueAs(earlier)) {
                 String row = rowNames.getOrDefault(cell.path(), "");
-                all.add(new DraftDifference(Kind.CHANGED, cell.field(), row, earlier.value(), cell.value(), null));
+                all.add(new DraftDifference(
+                        Kind.CHANGED, cell.field(), row, earlier.value(), cell.value(), null, null));
             }
         }
         all.addAll(ofRows);
@@ -130,13 +134,13 @@ public record DraftDifference(
                 .forEach(it ->
                         all.add(ofRow(Kind.ROW_KEPT, after, it, it.arrayNode().add(it), none)));
         if (!RowOrder.isSame(before, after)) {
-            all.add(new DraftDifference(Kind.ROWS_MOVED, after.field(), "", before.value(), after.value(), null));
+            all.add(new DraftDifference(Kind.ROWS_MOVED, after.field(), "", before.value(), after.value(), null, null));
         }
     }
 
     private static DraftDifference ofRow(Kind kind, Cell list, ObjectNode row, JsonNode before, JsonNode after) {
         return new DraftDifference(
-                kind, list.field(), name(list, row, list.rows().indexOf(row) + 1), before, after, null);
+                kind, list.field(), name(list, row, list.rows().indexOf(row) + 1), before, after, null, null);
     }
 
     private static String name(Cell list, ObjectNode row, int number) {

@@ -246,6 +246,9 @@ public class FormDraftViews {
     private Side side(String side, Author author, Map<UUID, PersonView> authors, FormValue value) {
         PersonView person = author.person() == null ? null : authors.get(author.person());
         String key = "draft.conflict." + side;
+        if (author.file() instanceof String file) {
+            return new Side(text(key, text("draft.author.file", file)), value);
+        }
         return new Side(person == null ? text(key + ".unknown") : text(key, person.displayName()), value);
     }
 
@@ -258,6 +261,9 @@ public class FormDraftViews {
     /** A change to a carried field that nobody made comes from its source. */
     private String name(Change change, Map<UUID, PersonView> authors) {
         Author author = change.author();
+        if (author.file() instanceof String file) {
+            return text("draft.author.file", file);
+        }
         if (author.person() == null && change.field().properties().containsKey(FormField.FROM)) {
             return text("draft.author.source");
         }

@@ -78,11 +78,12 @@ public record PageState(
 
     /** The state of a page that nobody will send again, such as a comparison with a stored record. */
     public static PageState once(FormVersion base) {
-        return once(base, Set.of());
+        return new PageState("", 0, base, Map.of(), Set.of());
     }
 
-    public static PageState once(FormVersion base, Set<String> origins) {
-        return new PageState("", 0, base, Map.of(), origins);
+    /** The state of an uploaded file, which is then named as the author of its values. */
+    public static PageState ofFile(UUID upload, String name, FormVersion base, Set<String> origins) {
+        return new PageState(Author.pageOfFile(upload, name), 0, base, Map.of(), origins);
     }
 
     PageState withoutChoices() {

@@ -84,7 +84,14 @@ class WordImportIT {
                         stage.director(), word.path() + "/" + preview.path("id").asString()))
                 .contains("1 cambio y 1 conflicto en 1 paso", "La feria", "El sello", "/confirm");
         word.confirm(preview);
-        assertThat(draftPage()).contains("La feria", "El sello", "Los subsidios", "Tres casos", "Elija qué queda");
+        assertThat(draftPage())
+                .contains(
+                        "La feria",
+                        "El sello",
+                        "Los subsidios",
+                        "Tres casos",
+                        "Elija qué queda",
+                        "La versión de «respuestas.docx»");
         assertThat(team.states(Phase.MOBILISATION)).contains(STEP + " DRAFTED");
 
         team.draft(STEP, Map.of("avoid", "Las cuotas"));
@@ -276,7 +283,7 @@ class WordImportIT {
                     STEP,
                     Map.of(
                             "adopt",
-                            "Base",
+                            "Base " + seed,
                             LIST,
                             Stream.of("Chile", "Perú", "Italia")
                                     .map(it -> Map.of("name", it, "country", it))

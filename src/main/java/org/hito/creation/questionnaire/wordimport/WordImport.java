@@ -54,7 +54,8 @@ public record WordImport(
             @Schema(description = "What the file has, in words")
             String after,
 
-            @Schema(description = "In a conflict, the name of who wrote Hito's version") @Nullable
+            @Schema(description = "In a conflict, the name of the person or file that Hito's version came from")
+            @Nullable
             String author) {}
 
     @Schema(name = "WordImportUnread")

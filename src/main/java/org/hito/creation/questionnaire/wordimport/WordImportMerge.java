@@ -78,7 +78,7 @@ class WordImportMerge {
             if (changed || sent.containsKey(step.form())) {
                 Outcome outcome = switch (targets.of(initiative, export.phase(), step.form(), write)) {
                     case ImportTargets.Writable target ->
-                        merge(target, export, step, file, sent.get(step.form()), write);
+                        merge(target, export, step, upload, sent.get(step.form()), write);
                     case ImportTargets.Closed(var reason) ->
                         new Outcome(
                                 List.of(),
@@ -112,7 +112,7 @@ class WordImportMerge {
             ImportTargets.Writable target,
             QuestionnaireExport export,
             QuestionnaireExport.Step step,
-            ReturnedFile file,
+            Upload upload,
             @Nullable Sent earlier,
             boolean write) {
         UnreadTexts unread = new UnreadTexts();
@@ -124,8 +124,9 @@ class WordImportMerge {
                 new ReturnedValues(pasted, export.language(), unread),
                 unread);
         Draft base = answers.base();
-        Draft sent = answers.with(file);
-        DraftInput input = new DraftInput(sent, PageState.once(base.version(), step.carriedRows()), false);
+        Draft sent = answers.with(upload.file());
+        DraftInput input = new DraftInput(
+                sent, PageState.ofFile(upload.id(), upload.fileName(), base.version(), step.carriedRows()), false);
         List<DraftDifference> differences = DraftDifference.of(
                 base,
                 sent,

@@ -49,10 +49,12 @@ class WordImportTexts {
                         label(schema, it),
                         words(schema, it, it.before(), files),
                         words(schema, it, it.after(), files),
-                        Optional.ofNullable(it.author())
-                                .map(authors::get)
-                                .map(PersonView::displayName)
-                                .orElse(null)))
+                        it.file() != null
+                                ? it.file()
+                                : Optional.ofNullable(it.author())
+                                        .map(authors::get)
+                                        .map(PersonView::displayName)
+                                        .orElse(null)))
                 .toList();
     }
 
