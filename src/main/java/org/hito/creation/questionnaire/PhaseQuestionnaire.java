@@ -98,7 +98,8 @@ public class PhaseQuestionnaire {
             String state = step.revision() instanceof StrategyRevision revision
                     ? texts.of("revision.title", revision.number())
                     : state(rows.get(i), texts);
-            blocks.add(new Block.Heading(1, step.step().form(), heading, state + "\n" + steps.purpose(step), false));
+            blocks.add(new Block.Heading(1, step.step().form(), heading, state, false));
+            blocks.add(new Block.Paragraph(Block.Style.BODY, steps.purpose(step)));
             if (step.step().personal()) {
                 blocks.add(new Block.Paragraph(Block.Style.NOTE, texts.of("phase.questions.personal")));
             } else {
