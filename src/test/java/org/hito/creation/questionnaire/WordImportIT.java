@@ -20,6 +20,7 @@ import org.hito.initiative.Phase;
 import org.hito.testing.Api;
 import org.hito.testing.Archives;
 import org.hito.testing.As;
+import org.hito.testing.AtDepth;
 import org.hito.testing.Depth;
 import org.hito.testing.HitoTest;
 import org.junit.jupiter.api.BeforeEach;
@@ -32,6 +33,7 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** A returned questionnaire meets what the team has done meanwhile. */
+@AtDepth(Depth.CI)
 @HitoTest
 class WordImportIT {
 

@@ -32,6 +32,7 @@ import org.hito.form.FormSchema;
 import org.hito.initiative.Phase;
 import org.hito.testing.Api;
 import org.hito.testing.As;
+import org.hito.testing.AtDepth;
 import org.hito.testing.Depth;
 import org.hito.testing.HitoTest;
 import org.junit.jupiter.api.Test;
@@ -44,6 +45,7 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Every question of every step goes out, is answered in the file, and comes back with that answer. */
+@AtDepth(Depth.CI)
 @HitoTest
 class WordRoundTripIT {
 
