@@ -102,8 +102,8 @@ class TypeItOnceIT {
 
             paste(
                     "actors[0].name",
-                    cells(200, it -> List.of("Taller " + (it + 1), "Pyme", "Bello", "Maquinaria", "Sí")));
-            assertThat(director.page.locator(".hf-questions").innerText()).contains("«Pyme»", "200 filas");
+                    cells(200, it -> List.of("Taller " + (it + 1), "Colectivo", "Bello", "Maquinaria", "Sí")));
+            assertThat(director.page.locator(".hf-questions").innerText()).contains("«Colectivo»", "200 filas");
             director.page.selectOption(".hf-questions select", "FIRM");
             director.press(".hf-questions button");
 

@@ -26,6 +26,11 @@ final class Choices {
         return words(field).findByLabel(cell);
     }
 
+    /** Whether the text names one option, by any of its words. */
+    boolean namesOption(FormField field, String cell) {
+        return words(field).find(cell).isPresent();
+    }
+
     /** The value of a select or radio. An unknown or doubtful text stays as it is, and the list then asks about it. */
     String one(FormField field, Sheet.Line line, String cell, PasteReport report) {
         ChoiceWords known = words(field);

@@ -88,7 +88,7 @@ final class HeadingEvidence {
         int[] columns = IntStream.range(0, first.width())
                 .filter(it -> !NoValue.is(first.typed(it)))
                 .toArray();
-        return IntStream.of(columns).anyMatch(it -> isValue(first.cell(it)) || isOption(it, first.cell(it)))
+        return IntStream.of(columns).anyMatch(it -> isValue(first.cell(it)) || isOptionWord(it, first.cell(it)))
                 || IntStream.of(columns).allMatch(it -> takesAnyText(it) && !isValue(next.cell(it)));
     }
 
@@ -117,6 +117,12 @@ final class HeadingEvidence {
 
     private boolean isOption(int column, String cell) {
         return column < order.size() && choices.exact(order.get(column), cell).isPresent();
+    }
+
+    /** An everyday word for an option counts too, unless it could be a heading. */
+    private boolean isOptionWord(int column, String cell) {
+        return isOption(column, cell)
+                || (column < order.size() && sign(cell) == Sign.NONE && choices.namesOption(order.get(column), cell));
     }
 
     private boolean takesAnyText(int column) {
