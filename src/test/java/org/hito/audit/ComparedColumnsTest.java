@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Checks that every column of the tables that store records is either compared with the audit log, or listed both here
- * and in {@code audit.md} as an exception. {@link RecordTamperingIT} tests the comparison itself.
+ * and in {@code auditing.md} as an exception. {@link RecordTamperingIT} tests the comparison itself.
  */
 public class ComparedColumnsTest {
 
@@ -233,14 +233,13 @@ public class ComparedColumnsTest {
 
     @Test
     void theManualNamesEachException() throws IOException {
-        String manual = Files.readString(Path.of("src/docs/reference/audit.md"));
-        String exceptions =
-                manual.substring(manual.indexOf("| not compared |"), manual.indexOf("### Data from earlier versions"));
+        String manual = Files.readString(Path.of("src/docs/using/auditing.md"));
+        String exceptions = manual.substring(manual.indexOf("| not compared |"));
 
         assertThat(Stream.concat(lines(LEFT_OUT), lines(OTHER_TABLES)).map(it -> it[it.length - 1]))
                 .isNotEmpty()
                 .filteredOn(it -> !exceptions.contains(it))
-                .as("exceptions that audit.md does not name")
+                .as("exceptions that auditing.md does not name")
                 .isEmpty();
     }
 

@@ -390,7 +390,7 @@ public final class RecordType<T> {
 
     /**
      * States that the record, or a part of it, is not compared with the audit log. A type with a table needs this or a comparison.
-     * {@code reference/audit.md} lists both texts.
+     * {@code using/auditing.md} lists both texts.
      */
     public RecordType<T> notCompared(String what, String reason) {
         return with(new Aspect.NotCompared(what, reason));

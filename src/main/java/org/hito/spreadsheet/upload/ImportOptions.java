@@ -32,7 +32,8 @@ public record ImportOptions(
         Integer headingRow,
 
         @Parameter(
-                description = "Answers as key:value, such as decimal.C:POINT or column.D:VALUE. Warnings name the keys")
+                description =
+                        "Answers as key:value. A warning with a `question` names the key and its `options`. Without being asked, you can send column.D:VALUE to assign a column, column.D: to leave it unused, or decimal.C:POINT")
         @Nullable
         List<String> answer) {
 

@@ -126,7 +126,7 @@ class DeclarationsTest {
 
     @Test
     void theManualListsExactlyTheDeclaredExceptions() throws IOException {
-        List<String> listed = Files.readAllLines(Path.of("src/docs/reference/audit.md")).stream()
+        List<String> listed = Files.readAllLines(Path.of("src/docs/using/auditing.md")).stream()
                 .dropWhile(it -> !it.equals("| not compared | reason |"))
                 .skip(2)
                 .takeWhile(it -> it.startsWith("|"))

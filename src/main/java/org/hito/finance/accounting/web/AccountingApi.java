@@ -45,7 +45,8 @@ class AccountingApi {
     @PostMapping(consumes = MediaType.MULTIPART_FORM_DATA_VALUE)
     @Operation(
             summary = "Upload an accounting file and compare it with the receipts and expenses of an initiative",
-            description = "Nothing is recorded yet. The upload replaces your previous file for this initiative.")
+            description =
+                    "Nothing is recorded yet. The upload replaces your previous file for this initiative. The answer `row.7:LEAVE_OUT`, `ENTRY` or `OTHER_PAYMENT` overrules a row. `rows.C:value` chooses rows by a column, with `|` between several values. `total.received:50000000` and `total.spent` give the accountant's totals.")
     ResponseEntity<AccountingReport> upload(
             @PathVariable String id,
             @RequestParam MultipartFile file,
