@@ -12,7 +12,14 @@ import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.test.context.TestContext;
 import org.springframework.test.context.TestExecutionListener;
 
-/** Returns a shared application to the state that it had after startup, before each test class. */
+/**
+ * Returns a shared application to the state that it had after startup, before each test class. The database is created again from
+ * a template, and the data folder from a snapshot. The fields, maps and collections of Hito's beans are restored by reflection, so
+ * a new cache needs no registration.
+ *
+ * <p>Static fields, caches inside libraries and those in {@code ApplicationSnapshot.PURE_CACHES} are not reset. Use them only for
+ * values that their key determines.
+ */
 public class ClassIsolation implements TestExecutionListener {
 
     /** The build prints these, with the slowest classes. */

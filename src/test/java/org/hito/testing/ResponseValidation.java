@@ -18,7 +18,13 @@ import org.springframework.test.context.TestExecutionListener;
 import org.springframework.web.filter.OncePerRequestFilter;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Validates the API responses of a {@link HitoTest} against the OpenAPI document; see {@link ValidatesResponses}. */
+/**
+ * Validates the API responses of a {@link HitoTest} against the OpenAPI document; see {@link ValidatesResponses}.
+ *
+ * <p>It allows extra fields, and any error status with a valid problem document. It checks only the status and content type of
+ * files, of JSON above 1 MB, and of JSON that is streamed through a writer. It skips asynchronous and replayed responses, status
+ * 304 and errors that the servlet container writes.
+ */
 @TestComponent
 @Order(Ordered.HIGHEST_PRECEDENCE)
 class ResponseValidation extends OncePerRequestFilter {

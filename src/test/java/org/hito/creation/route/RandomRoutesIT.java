@@ -10,7 +10,10 @@ import org.junit.jupiter.api.TestFactory;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.context.ApplicationContext;
 
-/** Plays {@link Routes} on the standard models. */
+/**
+ * Plays {@link Routes} on the standard models. {@code -Droute.first=51 -Droute.histories=50} plays the seeds 51 to 100, and {@code
+ * -Droute.seed=7} one. Add a new carried list to {@code Storylines}.
+ */
 @HitoTest
 @AtDepth(Depth.QUICK)
 class RandomRoutesIT {
