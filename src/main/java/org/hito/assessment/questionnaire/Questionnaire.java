@@ -7,7 +7,7 @@ import org.hito.platform.problem.NotFound;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.i18n.LocaleContextHolder;
 
-/** A validated questionnaire file. The format is described in {@code src/docs/using/assessments.md}. */
+/** A validated questionnaire file. The format is described in {@code src/docs/using/reports.md}. */
 public record Questionnaire(String id, Text title, Text description, List<Item> items) {
 
     /** Empty if the file omits it. */

@@ -32,7 +32,30 @@ class WarningDescription implements GlobalOpenApiCustomizer {
         components.addSchemas(
                 WARNING,
                 new ObjectSchema()
-                        .addProperty("code", new StringSchema().description("Such as ABOVE_PLEDGE"))
+                        .addProperty("code", new StringSchema().description("""
+                                Such as ABOVE_PLEDGE. The codes on money and plans are:
+
+                                - ABOVE_PLEDGE: a receipt exceeds what remains of the pledge
+                                - ABOVE_APPLICATION: an award exceeds what was applied for
+                                - ABOVE_BALANCE: a direct expense exceeds the balance, which displaces shared expenses
+                                - ABOVE_PROJECT_CASH: a shared expense exceeds the cash of its project
+                                - ACTION_OF_OTHER_YEAR: an expense names an action of another year's plan
+                                - ACTION_OUTSIDE_YEAR: an action has no day in its plan's year
+                                - APPLICATION_AWARDED, APPLICATION_REFUSED: a row would undo that decision, and changes nothing
+                                - BEFORE_RECEIPTS: a direct expense exceeds what was available on its day
+                                - BELOW_RECEIPTS: a row lowers a pledge below its receipts
+                                - DUE_BEFORE_PLEDGE: a due date is before the date of its pledge
+                                - DUPLICATE_INVOICE: another expense of the initiative has the same payee and invoice number
+                                - PAYMENT_ALREADY_RECORDED: a refund or transfer equals an entry that is already in the ledger
+                                - PESO_VALUE_TOO_LOW: a value in pesos is no more than the amount in the other currency
+                                - PESO_VALUE_UNCHANGED: a correction changes a foreign amount, but not its value in pesos
+                                - PLAN_COST: one action costs more than the whole previous plan
+                                - PLEDGE_KEPT: a form no longer lists a pledge that stays, because it has receipts or was awarded
+                                - PLEDGE_NOT_REPLACED: a carried row has another contributor or currency than its pledge, so both count
+                                - PLEDGE_PARTLY_RECEIVED: a row is marked as received, but the pledge that it replaces has smaller receipts
+                                - SEVERAL_PLEDGES: the rows of phase III can replace the pledges of phase I in more than one way
+                                - TRANSFER_AFTER_EXPIRY: a transfer goes to a contribution whose period of use has ended
+                                - UNUSUAL_AMOUNT: an amount is at least ten times the median of three or more comparable ones"""))
                         .addProperty("text", new StringSchema())
                         .required(List.of("code", "text")));
         document.getPaths()
