@@ -1,5 +1,6 @@
 package org.hito.bench;
 
+import java.util.OptionalDouble;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -13,20 +14,30 @@ final class Caller {
 
     private static final int OK = 200;
     private static final int CONFLICT = 409;
+    private static final int SERVER_ERROR = 500;
 
     private final HttpClient client = HttpClient.newHttpClient();
     private final String base;
     private final String bearer;
 
     /** @param bearer the caller's credentials, or empty for none */
-    Caller(Server server, String bearer) {
-
-        this.base = "http://127.0.0.1:" + server.port;
+    Caller(int port, String bearer) {
+        this.base = "http://127.0.0.1:" + port;
         this.bearer = bearer;
     }
 
     String get(String path) throws IOException, InterruptedException {
         return send(request(path).GET());
+    }
+
+    /** The nanoseconds until the whole response has arrived. Empty if this caller may not read the path, or it has no record. */
+    OptionalDouble time(String path) throws IOException, InterruptedException {
+        long begin = System.nanoTime();
+        int status = client.send(request(path).build(), BodyHandlers.discarding()).statusCode();
+        if (status >= SERVER_ERROR) {
+            throw new IllegalStateException(path + " answered " + status);
+        }
+        return status == OK ? OptionalDouble.of(System.nanoTime() - begin) : OptionalDouble.empty();
     }
 
     String post(String path, String json) throws IOException, InterruptedException {

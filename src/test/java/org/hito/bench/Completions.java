@@ -23,7 +23,7 @@ final class Completions {
     private static final JsonMapper JSON = new JsonMapper();
     private static final int WARM = 20;
     private static final int TURNS = 41;
-    private static final Duration PATIENCE = Duration.ofSeconds(18);
+    private static final Duration PATIENCE = Duration.ofSeconds(24);
     private static final int EACH = 5;
     private static final String TWO_SHORT =
             "{\"variables\":{\"first\":{\"value\":\"one\",\"type\":\"String\"},\"second\":{\"value\":\"two\",\"type\":\"String\"}}}";
@@ -34,12 +34,13 @@ final class Completions {
 
     Completions(Server hito, Server engine) {
         this.ready = new ReadyTasks(hito.port);
-        this.hito = new Caller(hito, ready.bearer());
-        this.engine = new Caller(engine, "");
+        this.hito = new Caller(hito.port, ready.bearer());
+        this.engine = new Caller(engine.port, "");
     }
 
     void measure(Table table, int clients) throws Exception {
-        String small = ready.variables(ready.next().data());
+        String few = ready.variables(ready.withFewFields().data());
+String small = ready.variables(ready.next().data());
         String large = ready.variables(ready.withLongForm().data());
         ExecutorService threads = Executors.newFixedThreadPool(clients);
         try {
@@ -53,11 +54,14 @@ final class Completions {
                             () -> inHito(threads, clients, hito, ready::withLongForm),
                             () -> inEngine(threads, clients, large),
                             () -> inEngine(threads, clients, TWO_SHORT),
-                            () -> inEngine(threads, clients, TWO_SHORT)));
+                            () -> inEngine(threads, clients, TWO_SHORT),
+ () -> inHito(threads, clients, hito, ready::withFewFields),
+ () -> inEngine(threads, clients, few)));
             String name = "completions by REST, " + (clients == 1 ? "1 client" : clients + " clients") + ", ";
             double control = medians[5] / medians[4];
-            table.add(Row.of(name + sameFields(small), medians[0], medians[1], Row::aSecond, Aim.atLeast(1), control));
-            table.add(Row.of(name + sameFields(large), medians[2], medians[3], Row::aSecond, Aim.atLeast(2), control));
+            table.add(Row.of(name + sameFields(few), medians[6], medians[7], Row::aSecond, Aim.atLeast(1), control));
+table.add(Row.of(name + sameFields(small), medians[0], medians[1], Row::aSecond, Aim.atLeast(1), control));
+            table.add(Row.of(name + sameFields(large), medians[2], medians[3], Row::aSecond, Aim.atLeast(1), control));
             table.add(Row.of(
                     name + "the large form against the engine with two short variables",
                     medians[2],

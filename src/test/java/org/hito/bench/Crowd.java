@@ -68,7 +68,7 @@ final class Crowd {
     }
 
     private static List<Visit> visits(Server server, int people) throws Exception {
-        String initiative = Pages.initiative(new Person(server, "director"));
+        String initiative = Pages.initiative(new Person(server.port, "director"));
         // the most used pages are listed most often
         List<String> paths = List.of(
                 "/",
@@ -89,13 +89,13 @@ final class Crowd {
                 "/search?q=energia");
         Map<String, List<String>> open = new HashMap<>();
         for (String who : Set.copyOf(WHO)) {
-            Set<String> theirs = new Person(server, who).openOf(Set.copyOf(paths));
+            Set<String> theirs = new Person(server.port, who).openOf(Set.copyOf(paths));
             open.put(who, paths.stream().filter(theirs::contains).toList());
         }
         List<Callable<Visit>> arrivals = new ArrayList<>();
         for (int i = 0; i < people; i++) {
             String who = WHO.get(i % WHO.size());
-            arrivals.add(() -> new Visit(new Person(server, who), open.get(who)));
+            arrivals.add(() -> new Visit(new Person(server.port, who), open.get(who)));
         }
         List<Visit> visits = new ArrayList<>();
         ExecutorService doors = Executors.newFixedThreadPool(DOORS);

@@ -24,7 +24,7 @@ final class Downloads {
     private final Person director;
 
     Downloads(Server server) throws IOException, InterruptedException {
-        director = new Person(server, "director");
+        director = new Person(server.port, "director");
     }
 
     void measure(Table table) throws IOException, InterruptedException {

@@ -29,8 +29,8 @@ final class Drafts {
 
     Drafts(Server server) throws Exception {
         ready = new ReadyTasks(server.port);
-        api = new Caller(server, ready.bearer());
-        director = new Person(server, "director");
+        api = new Caller(server.port, ready.bearer());
+        director = new Person(server.port, "director");
     }
 
     void measure(Table table) throws Exception {

@@ -13,7 +13,7 @@ final class HistoryPages {
 
     static void measure(Table table, Server server) throws Exception {
         for (String name : List.of("director", "auditor")) {
-            Person reader = new Person(server, name);
+            Person reader = new Person(server.port, name);
             String initiative = Pages.operating(reader);
             Turns.Work home = () -> reader.open("/");
             for (String path : List.of(

@@ -74,7 +74,7 @@ class HitoBench {
     @Order(1)
     @Timeout(value = 3, unit = TimeUnit.HOURS)
     void largeChamber() throws Exception {
-        assumeTrue(Stream.of("slowest", "people", "history", "portfolio").anyMatch(HitoBench::selected));
+        assumeTrue(Stream.of("slowest", "api", "people", "history", "portfolio").anyMatch(HitoBench::selected));
         Path data = copyOfDemonstration("large");
         try (Server server = Server.hito(data)) {
             new ImportedLedgers(server.port).add(ENTRIES_PER_COPY);
@@ -92,6 +92,9 @@ class HitoBench {
             Quiet.await(data);
             if (selected("slowest")) {
                 new SlowestPage(server).measure(RESULTS, GrowingPages.in(jdbc));
+            }
+            if (selected("api")) {
+                new ApiReads(server.port, jdbc).measure(RESULTS);
             }
             if (selected("history")) {
                 HistoryPages.measure(RESULTS, server);

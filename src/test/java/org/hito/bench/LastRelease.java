@@ -35,7 +35,7 @@ final class LastRelease {
     }
 
     void measure(Table table) throws Exception {
-        comparePages(table, Pages.mainPages(new Person(released, "director")));
+        comparePages(table, Pages.mainPages(new Person(released.port, "director")));
         table.add(completions("completion, small form", 1, ReadyTasks::next));
         table.add(completions("completion, large form", 1, ReadyTasks::withLongForm));
     }
@@ -47,14 +47,14 @@ final class LastRelease {
 
     /** Call it before any completions, which register more initiatives. */
     void measureOverviews(Table table) throws Exception {
-        comparePages(table, Pages.overviewsInCreation(new Person(released, "director")));
+        comparePages(table, Pages.overviewsInCreation(new Person(released.port, "director")));
     }
 
     private void comparePages(Table table, List<Pages.Page> compared) throws Exception {
         Map<String, List<Turns.Work>> pages = new LinkedHashMap<>();
         for (Pages.Page page : compared) {
-            Person now = new Person(current, page.by());
-            Person before = new Person(released, page.by());
+            Person now = new Person(current.port, page.by());
+            Person before = new Person(released.port, page.by());
             pages.put(page.name(), List.of(() -> now.open(page.path()), () -> before.open(page.path())));
         }
         Turns.medians(
@@ -88,7 +88,7 @@ final class LastRelease {
     private static Turns.Work completing(
             ExecutorService threads, int clients, Server server, Function<ReadyTasks, Ready> form) {
         ReadyTasks ready = new ReadyTasks(server.port);
-        Caller caller = new Caller(server, ready.bearer());
+        Caller caller = new Caller(server.port, ready.bearer());
         return () -> 1e9 / Completions.inHito(threads, clients, caller, () -> form.apply(ready));
     }
 

@@ -101,7 +101,7 @@ final class PassageSearches {
         Crowd.warm(server);
 
         for (String name : List.of("director", "council1")) {
-            Person reader = new Person(server, name);
+            Person reader = new Person(server.port, name);
             Turns.Work home = () -> reader.open("/");
             for (String word : List.of("huracanes", "empresas")) {
                 String path = "/search?q=" + word;

@@ -30,8 +30,8 @@ final class Person {
             HttpClient.newBuilder().cookieHandler(new CookieManager()).build();
     private final String base;
 
-    Person(Server server, String name) throws IOException, InterruptedException {
-        base = "http://127.0.0.1:" + server.port;
+    Person(int port, String name) throws IOException, InterruptedException {
+        base = "http://127.0.0.1:" + port;
         Matcher token = TOKEN.matcher(body("/sign-in"));
         if (!token.find()) {
             throw new IllegalStateException("The page to sign in has no token");

@@ -25,7 +25,7 @@ final class PortfolioPages {
 
     static void measure(Table table, Server server) throws Exception {
         for (String name : List.of("director", "auditor", "council1")) {
-            Person reader = new Person(server, name);
+            Person reader = new Person(server.port, name);
             Turns.Work home = () -> reader.open("/");
             for (String path : List.of("/projects", "/projects?sort=-to-finance")) {
                 double[] medians = Turns.medians(TURNS, TURNS, List.of(() -> reader.open(path), home, home));

@@ -21,7 +21,7 @@ import org.hito.testing.TestClock;
  * lead to, and those that grow with a community.
  */
 final class SlowestPage {
-    private static final Aim AIM = Aim.atMost(5);
+    private static final Aim AIM = Aim.atMost(4);
     /** The crawl's times are rough, so every page that comes near the aim is timed again. */
     private static final Aim CLEARLY_MET = Aim.atMost(2.5);
 
@@ -57,7 +57,7 @@ final class SlowestPage {
 
     SlowestPage(Server server) throws Exception {
         for (String name : READERS) {
-            readers.put(name, new Person(server, name));
+            readers.put(name, new Person(server.port, name));
         }
     }
 

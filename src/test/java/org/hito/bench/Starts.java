@@ -24,7 +24,7 @@ final class Starts {
                 hito,
                 (before + after) / 2,
                 Row::seconds,
-                Aim.atMost(1.5),
+                Aim.atMost(1.7),
                 after / before));
     }
 

@@ -163,7 +163,7 @@ public class ApiClient {
     }
 
     /** Returns the person's {@code Authorization} header, for use with other clients. */
-    String bearerOf(String person) {
+    public String bearerOf(String person) {
         return bearer(person);
     }
 

@@ -40,6 +40,12 @@ public final class ReadyTasks {
         return open(initiative());
     }
 
+    /** Returns the first task, {@code formulate-hypothesis}, without its optional lists of analyses and policies. */
+    public Ready withFewFields() {
+        Ready first = next();
+        return new Ready(first.path(), first.data().asObject().remove(List.of("analyses", "policies")));
+    }
+
     /** Returns the second task, whose form is the longest of its phase, after completing the first. */
     public Ready withLongForm() {
         String initiative = initiative();
