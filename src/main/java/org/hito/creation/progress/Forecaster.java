@@ -91,7 +91,12 @@ final class Forecaster {
         return (int) Math.max(0, length - (followsLaunch ? LaunchDates.DAYS_AFTER_MILESTONE : 0));
     }
 
-    /** The calendar days since then, without holds. */
+    /** The calendar days of a written vote that opens today. */
+int votingTime(Council council) {
+return (int) ChronoUnit.DAYS.between(calendar.today(), days.plus(calendar.today(), council.votingDays()));
+}
+
+/** The calendar days since then, without holds. */
     int elapsed(Instant began) {
         return (int) Math.max(
                 0,

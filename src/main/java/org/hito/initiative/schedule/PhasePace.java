@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param elapsed days since the phase began, without holds
  * @param planned its planned length in days
  * @param usual the median length of this phase in other initiatives; null if too few have completed it
+ * @param voting the calendar days of the council's vote, which both lengths include
  */
 public record PhasePace(
         int done,
@@ -19,7 +20,7 @@ public record PhasePace(
         int total,
         int elapsed,
         int planned,
-        @Nullable Integer usual) {
+        @Nullable Integer usual, int voting) {
 
     private static final int STEPS_FOR_A_PACE = 2;
 
@@ -52,7 +53,7 @@ public record PhasePace(
     }
 
     private DoubleStream estimates(int finished) {
-        double byLength = (double) length() * (steps() - finished) / steps();
+        double byLength = (double) Math.max(0, length() - voting) * (steps() - finished) / steps();
         int counted = Math.max(1, finished);
         return hasPace()
                 ? DoubleStream.of(byLength, (double) elapsed * (steps() - counted) / counted)

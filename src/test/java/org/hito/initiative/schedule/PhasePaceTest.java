@@ -14,29 +14,36 @@ class PhasePaceTest {
 
     @Test
     void twoOfEightStepsAfterAllSixtyDaysGive38To180More() {
-        PhasePace pace = new PhasePace(2, 0, STEPS, 60, 60, null);
+        PhasePace pace = new PhasePace(2, 0, STEPS, 60, 60, null, 0);
 
         assertThat(List.of(pace.fewestDays(), pace.mostDays())).containsExactly(38, 180);
     }
 
     @Test
     void aYoungPhaseGoesOnlyByItsLength() {
-        PhasePace planned = new PhasePace(1, 0, STEPS, 19, 60, null);
-        PhasePace usual = new PhasePace(1, 0, STEPS, 19, 60, 80);
+        PhasePace planned = new PhasePace(1, 0, STEPS, 19, 60, null, 0);
+        PhasePace usual = new PhasePace(1, 0, STEPS, 19, 60, 80, 0);
 
         assertThat(List.of(planned.fewestDays(), planned.mostDays())).containsExactly(45, 53);
         assertThat(List.of(usual.fewestDays(), usual.mostDays())).containsExactly(60, 70);
     }
 
     @Test
+void aPhaseThatBeginsIsSubmittedInTimeForItsVote() {
+PhasePace pace = new PhasePace(0, 0, STEPS, 0, 60, null, 7);
+
+assertThat(pace.mostDays() + pace.voting()).isEqualTo(60);
+}
+
+@Test
     void afterAThirdOfItsTimeAPhaseWithoutStepsCountsOne() {
-        assertThat(new PhasePace(0, 0, STEPS, 20, 60, null).mostDays()).isEqualTo(140);
+        assertThat(new PhasePace(0, 0, STEPS, 20, 60, null, 0).mostDays()).isEqualTo(140);
     }
 
     @Test
     void aWrittenStepCountsAsDoneAndAnUnsubmittedPhaseHasOneLeft() {
-        assertThat(new PhasePace(1, 1, STEPS, 60, 60, null).mostDays()).isEqualTo(180);
-        PhasePace returned = new PhasePace(STEPS, 0, STEPS, 70, 60, null);
+        assertThat(new PhasePace(1, 1, STEPS, 60, 60, null, 0).mostDays()).isEqualTo(180);
+        PhasePace returned = new PhasePace(STEPS, 0, STEPS, 70, 60, null, 0);
         assertThat(List.of(returned.fewestDays(), returned.mostDays())).containsExactly(0, 10);
     }
 
@@ -58,7 +65,7 @@ class PhasePaceTest {
             int now = planned / 2;
             int done = (int) Arrays.stream(lengths).filter(it -> it <= now).count();
             long left = Math.max(0, Math.round(lengths[steps - 1]) - now);
-            PhasePace pace = new PhasePace(done, 0, steps, now, planned, null);
+            PhasePace pace = new PhasePace(done, 0, steps, now, planned, null, 0);
             held += pace.fewestDays() <= left && left <= pace.mostDays() ? 1 : 0;
             errorOfMiddle += Math.abs((pace.fewestDays() + pace.mostDays()) / 2.0 - left);
             errorOfPlan += Math.abs(Math.max(planned - now, (double) planned * (steps - done) / steps) - left);
