@@ -40,8 +40,8 @@ final class ApiPaths {
         idsByCollection.put("/api/initiatives/", initiatives);
         idsByCollection.put("/api/bodies/", council);
         idsByCollection.put("/api/actors/", texts("""
-                (SELECT organisation::text FROM finance_contribution GROUP BY 1 ORDER BY count(*) DESC, 1 LIMIT 1)
-                UNION ALL (SELECT id::text FROM organisation WHERE name = 'Fondo Regional A' LIMIT 1)"""));
+                SELECT organisation::text FROM finance_movement WHERE organisation IS NOT NULL
+                GROUP BY 1 ORDER BY count(*) DESC, 1 LIMIT 1"""));
         idsByCollection.put("/api/tasks/", texts("SELECT id FROM inbox_task WHERE state = 'OPEN' ORDER BY ctid LIMIT 3"));
         idsByCollection.put("/api/comments/initiative/", List.of(operating));
         idsByCollection.put("/api/records/initiative/", List.of(operating));

@@ -23,7 +23,7 @@ final class ApiReads {
     private static final List<String> READERS = List.of("auditor", "director", "admin", "secretary", "council1");
 
     /** Files, verifications and previews grow with their content. They are timed once, and have no aim. */
-    private static final Pattern LONG_WORK = Pattern.compile("\\.[a-z]+$|/(pdf|export|verification|erasure|migration)$");
+    private static final Pattern LONG_WORK = Pattern.compile("\\.[a-z]+$|/(pdf|export|verification|audit/records|erasure|migration)$");
 
     private record Read(String route, String reader, String path, double nanos) {
         String line() {
@@ -46,7 +46,9 @@ final class ApiReads {
         List<Read> reads = new ArrayList<>();
         List<String> unanswered = new ArrayList<>();
         for (var route : paths.byRoute().entrySet()) {
-            slowest(route.getKey(), route.getValue()).ifPresentOrElse(reads::add, () -> unanswered.add(route.getKey()));
+            Optional<Read> read = slowest(route.getKey(), route.getValue());
+read.ifPresentOrElse(reads::add, () -> unanswered.add(route.getKey()));
+read.map(Read::line).ifPresent(System.out::println);
         }
         reads.sort(Comparator.comparingDouble(Read::nanos).reversed());
         List<String> lines = new ArrayList<>(reads.stream().map(Read::line).toList());
