@@ -29,10 +29,14 @@ class RetiredTermsTest {
     private static final Pattern ALIAS = Pattern.compile(".*\\.(also|earlier)");
 
     @Test
-    void bundlesUseNoRetiredTerm() throws IOException {
+    void bundlesAndHelpUseNoRetiredTerm() throws IOException {
         List<String> found = new ArrayList<>();
         for (Path file : files("src/main/resources/i18n")) {
-            Pattern retired = file.toString().endsWith("_en.properties") ? ENGLISH : SPANISH;
+            Pattern retired = file.toString().contains("_en.") ? ENGLISH : SPANISH;
+            if (file.toString().endsWith(".md")) {
+                found.addAll(occurrences(retired, Files.readString(file), file.toString()));
+                continue;
+            }
             Properties texts = new Properties();
             try (Reader reader = Files.newBufferedReader(file)) {
                 texts.load(reader);

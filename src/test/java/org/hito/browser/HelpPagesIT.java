@@ -40,7 +40,7 @@ class HelpPagesIT {
 
     @ParameterizedTest
     @EnumSource
-    void aGuideHasItsStepsAndScreenshot(Guide guide) {
+    void aGuideHasItsTopicsAndScreenshot(Guide guide) {
         Scene scene = scene(guide);
         for (String language : languages(guide)) {
             try (Visitor visitor = Visitor.withSession(
@@ -54,12 +54,16 @@ class HelpPagesIT {
                 }
                 visitor.open("/help").press("main a[href='" + guide.path() + "']");
 
-                assertThat(visitor.page.locator("main section:has(li, p)").count())
+                assertThat(visitor.page.locator(".help-topics a").count())
                         .isEqualTo(guide.topics().size());
                 assertThat(visitor.page
                                 .locator("main img")
                                 .evaluate("image => image.decode().then(() => image.naturalWidth)"))
                         .isEqualTo(1280);
+                visitor.assertNoPageProblems();
+                visitor.press(".help-topics li:first-child a").press("main a[rel=next]");
+                assertThat(visitor.page.url())
+                        .endsWith(guide.path(guide.topics().get(1)));
                 visitor.assertNoPageProblems();
             }
         }
@@ -67,14 +71,14 @@ class HelpPagesIT {
 
     @ParameterizedTest
     @CsvSource({"es, Fase II: desarrollo estratégico", "en, Phase II: strategic development"})
-    void thePhasePageAndTheDirectorsGuideLeadToThePhaseInTheMethod(String language, String heading) {
+    void thePhasePageAndTheOverviewLeadToThePhaseInTheMethod(String language, String heading) {
         try (Visitor director = Visitor.withSession(
                 port, new Screen(language, ColorScheme.LIGHT, 1280, true), as.session("director"))) {
             director.open(scene(Guide.METHOD).path()).press("#phase a[href^='/help']");
-            assertThat(director.page.innerText(":target h2")).isEqualTo(heading);
+            assertThat(director.page.innerText("h1")).isEqualTo(heading);
 
-            director.open(Guide.DIRECTOR.path()).press("main a:text-is('" + heading + "')");
-            assertThat(director.page.innerText(":target h2")).isEqualTo(heading);
+            director.open(Guide.METHOD.path("overview")).press("article a:text-is('" + heading + "')");
+            assertThat(director.page.innerText("h1")).isEqualTo(heading);
             director.assertNoPageProblems();
         }
     }

@@ -73,7 +73,7 @@ class AuditSentencesTest {
     }
 
     private static boolean isOf(String file, String language) {
-        return language.isEmpty() ? !file.contains("_en.") : file.contains(language + ".");
+        return file.endsWith(language + ".properties") && !(language.isEmpty() && file.contains("_en."));
     }
 
     private static String read(Path file) {

@@ -26,7 +26,8 @@ class EntryKeysTest {
     void everyAuditEntryKeyHasALabel() throws IOException {
         Properties words = new Properties();
         try (Stream<Path> bundles = Files.list(Path.of("src/main/resources/i18n"))) {
-            for (Path bundle : bundles.filter(it -> !it.toString().endsWith("_en.properties"))
+            for (Path bundle : bundles.filter(Files::isRegularFile)
+                    .filter(it -> !it.toString().endsWith("_en.properties"))
                     .toList()) {
                 try (Reader texts = Files.newBufferedReader(bundle)) {
                     words.load(texts);

@@ -25,7 +25,7 @@ import org.springframework.stereotype.Component;
 @Component
 public class GlobalSearch {
 
-    /** These groups come first. The others follow by name. */
+    /** These groups come first. The others follow by name, and then the help. */
     private static final List<String> LEADING = List.of(
             PageSearch.TYPE,
             "initiative",
@@ -58,7 +58,7 @@ public class GlobalSearch {
     public record Group(String type, List<SearchHit> hits) {
 
         public boolean isPages() {
-            return type.equals(PageSearch.TYPE);
+            return type.equals(PageSearch.TYPE) || type.equals(HelpSearch.TYPE);
         }
     }
 
@@ -78,6 +78,7 @@ public class GlobalSearch {
     private final PassageSearch passages;
     private final TaskSearch tasks;
     private final PageSearch pages;
+    private final HelpSearch help;
     private final ItemTitles titles;
     private final CommunityCalendar calendar;
 
@@ -87,6 +88,7 @@ public class GlobalSearch {
             PassageSearch passages,
             TaskSearch tasks,
             PageSearch pages,
+            HelpSearch help,
             ItemTitles titles,
             CommunityCalendar calendar) {
         this.nameSearch = nameSearch;
@@ -94,6 +96,7 @@ public class GlobalSearch {
         this.passages = passages;
         this.tasks = tasks;
         this.pages = pages;
+        this.help = help;
         this.titles = titles;
         this.calendar = calendar;
     }
@@ -127,8 +130,10 @@ public class GlobalSearch {
             List<Group> groups, String text, SearchFilter only, int limit, PassageSearch.State state) {
         SearchTerms terms = SearchTerms.of(text);
         NearMatches near = NearMatches.of(terms);
-        List<SearchHit> exact =
-                groups.stream().flatMap(it -> it.hits().stream()).toList();
+        List<SearchHit> exact = groups.stream()
+                .filter(it -> !it.type().equals(HelpSearch.TYPE))
+                .flatMap(it -> it.hits().stream())
+                .toList();
         if (terms.words().size() < 2
                 || near.words().isEmpty()
                 || !only.includes(NearMatches.TYPE)
@@ -177,7 +182,10 @@ public class GlobalSearch {
         }
         return searchTypoCorrector
                 .correct(Stream.of(
-                                records.similarTexts(searchTypoCorrector, only, SAMPLES), tasks.names(), pages.labels())
+                                records.similarTexts(searchTypoCorrector, only, SAMPLES),
+                                tasks.names(),
+                                pages.labels(),
+                                help.titles())
                         .flatMap(Function.identity()))
                 .or(() -> searchTypoCorrector.correct(searchTypoCorrector.halves().stream()
                         .flatMap(half -> hits(nameSearch.find(half, SAMPLES)))
@@ -191,7 +199,9 @@ public class GlobalSearch {
         NameSearch.Found found = names(text, only, limit);
         Map<String, List<SearchHit>> byType = Stream.concat(
                         namesAndTitles(found, text, only, limit),
-                        Stream.concat(tasks.find(terms), pages.find(terms)).filter(only::includes))
+                        Stream.of(tasks.find(terms), pages.find(terms), help.find(terms, limit))
+                                .flatMap(Function.identity())
+                                .filter(only::includes))
                 .collect(Collectors.groupingBy(SearchHit::type));
         return new Results(
                 found,
@@ -224,6 +234,9 @@ public class GlobalSearch {
     }
 
     private static int position(Group group) {
+        if (group.type().equals(HelpSearch.TYPE)) {
+            return Integer.MAX_VALUE;
+        }
         return LEADING.contains(group.type()) ? LEADING.indexOf(group.type()) : LEADING.size();
     }
 

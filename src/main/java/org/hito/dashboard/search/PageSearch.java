@@ -11,7 +11,6 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hito.council.round.RestrictedDocuments;
 import org.hito.council.round.RoundAccess;
-import org.hito.dashboard.help.Guide;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.InitiativeAccess.Sight;
@@ -26,7 +25,7 @@ import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 
-/** Finds the pages to which the current user's menus lead, and the topics of the help. */
+/** Finds the pages to which the current user's menus lead. */
 @Component
 class PageSearch {
 
@@ -67,18 +66,12 @@ class PageSearch {
     }
 
     Stream<SearchHit> find(SearchTerms terms) {
-        return Stream.of(
-                        matching(imports(), terms),
-                        matching(mainMenu(), terms),
-                        ofInitiatives(terms),
-                        matching(help(), terms))
+        return Stream.of(matching(imports(), terms), matching(mainMenu(), terms), ofInitiatives(terms))
                 .flatMap(Function.identity());
     }
 
     Stream<String> labels() {
-        return Stream.concat(
-                        Stream.concat(mainMenu(), help()).map(Page::label),
-                        sectionPages.stream().map(SectionPage::label))
+        return Stream.concat(mainMenu().map(Page::label), sectionPages.stream().map(SectionPage::label))
                 .map(this::text);
     }
 
@@ -97,15 +90,6 @@ class PageSearch {
         return organisations.permission().isGranted()
                 ? Stream.of(new Page("search.page.import-firms", "MenuSection.FIRMS", "/actors/imports"))
                 : Stream.empty();
-    }
-
-    private static Stream<Page> help() {
-        return Stream.of(Guide.values())
-                .flatMap(guide -> guide.topics().stream()
-                        .map(topic -> new Page(
-                                "help." + guide.slug() + "." + topic + ".title",
-                                "help.title",
-                                guide.path() + "#topic-" + guide.topics().indexOf(topic))));
     }
 
     private Stream<SearchHit> matching(Stream<Page> pages, SearchTerms terms) {

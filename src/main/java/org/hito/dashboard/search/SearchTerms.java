@@ -38,6 +38,11 @@ record SearchTerms(List<SearchWord> words) {
         return named ? new SearchTerms(words.subList(1, words.size())) : this;
     }
 
+    SearchTerms withoutFillers() {
+        return new SearchTerms(
+                words.stream().filter(it -> !NearMatches.isFiller(it.text())).toList());
+    }
+
     /** The {@code LIKE} patterns to look up in a trigram index. It can find one or two letters only at the start of a word. */
     List<String> indexPatterns() {
         List<String> patterns = SearchPatterns.mostSelective(stems());

@@ -30,9 +30,7 @@ public final class Snippets {
     private final SearchTerms search;
 
     public Snippets(String search) {
-        this.search = new SearchTerms(SearchTerms.of(search).words().stream()
-                .filter(it -> !NearMatches.isFiller(it.text()))
-                .toList());
+        this.search = SearchTerms.of(search).withoutFillers();
     }
 
     /** The sentence with the most words, and others only for the words that it lacks. */

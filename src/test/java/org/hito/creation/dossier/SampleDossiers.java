@@ -106,7 +106,8 @@ final class SampleDossiers {
     private static MessageSource messages() {
         ResourceBundleMessageSource messages = new ResourceBundleMessageSource();
         try (var files = Files.list(Path.of("src/main/resources/i18n"))) {
-            messages.setBasenames(files.map(it -> it.getFileName().toString())
+            messages.setBasenames(files.filter(Files::isRegularFile)
+                    .map(it -> it.getFileName().toString())
                     .filter(it -> !it.contains("_en"))
                     .map(it -> "i18n/" + it.replace(".properties", ""))
                     .toArray(String[]::new));

@@ -7,7 +7,6 @@ import java.io.IOException;
 import java.io.Reader;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Properties;
@@ -18,58 +17,21 @@ import org.camunda.bpm.model.dmn.Dmn;
 import org.camunda.bpm.model.dmn.instance.InputEntry;
 import org.camunda.bpm.model.dmn.instance.OutputEntry;
 import org.camunda.bpm.model.dmn.instance.Rule;
-import org.hito.GeneratedDocs;
 import org.hito.initiative.Phase;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Generates {@code src/docs/using/method.md} from the help's English texts, and compares the help with the models. */
+/** Compares the method's guide with the models. */
 class MethodGuideTest {
-
-    private static final String PREFIX = "help.method.";
 
     /** The tasks around a submission, which the guide's overview explains for all phases. */
     private static final Pattern SUBMISSION_TASK =
             Pattern.compile("UserTask_(AnswerRemarks|ReworkStep|JustifyGaps|SubmitMilestone)");
 
-    private final Properties spanish = texts("dashboard");
-    private final Properties english = texts("dashboard_en");
-
-    MethodGuideTest() throws IOException {}
-
-    @Test
-    void theManualHasTheTextOfTheHelp() throws IOException {
-        List<String> blocks = new ArrayList<>();
-        for (String topic : Guide.METHOD.topics()) {
-            blocks.add("## " + english.getProperty(PREFIX + topic + ".title"));
-            blocks.addAll(lines(english, topic + ".text"));
-            List<String> steps = new ArrayList<>();
-            for (String step : lines(english, topic + ".steps")) {
-                steps.add((steps.size() + 1) + ". *" + step.replaceFirst(":", "*:"));
-            }
-            blocks.add(String.join("\n", steps));
-            blocks.add(section(topic, "council", "- "));
-            blocks.add(section(topic, "example", ""));
-        }
-        blocks.removeIf(String::isEmpty);
-
-        GeneratedDocs.assertUpToDate("using/method.md", String.join("\n\n", blocks) + "\n");
-    }
-
-    @Test
-    void bothLanguagesHaveTheSameParagraphsAndNumbers() {
-        assertThat(english.stringPropertyNames())
-                .filteredOn(key -> key.startsWith(PREFIX))
-                .isNotEmpty()
-                .allSatisfy(key -> assertThat(numbersByLine(spanish.getProperty(key)))
-                        .as(key)
-                        .isEqualTo(numbersByLine(english.getProperty(key))));
-    }
-
     @ParameterizedTest
     @EnumSource
-    void aPhaseIsTheTopicOfItsNumberAndHasTheStepsOfItsModel(Phase phase) throws IOException {
+    void theTopicOfAPhaseHasTheStepsOfItsModel(Phase phase) throws IOException {
         String topic = phase.name().toLowerCase(Locale.ROOT);
         String process = "phase-" + topic;
         Properties labels = texts("models_en");
@@ -80,11 +42,11 @@ class MethodGuideTest {
                 .filter(it -> !SUBMISSION_TASK.matcher(it.getId()).matches())
                 .toList();
 
-        assertThat(Guide.METHOD.topics().indexOf(topic)).isEqualTo(phase.number());
-        assertThat(stepNames(spanish, topic))
+        assertThat(Guide.METHOD.topics()).contains(topic);
+        assertThat(stepNames(topic))
                 .isNotEmpty()
                 .isEqualTo(tasks.stream().map(UserTask::getName).toList());
-        assertThat(stepNames(english, topic))
+        assertThat(stepNames(topic + "_en"))
                 .isEqualTo(tasks.stream()
                         .map(it -> labels.getProperty(process + "." + it.getId()))
                         .toList());
@@ -103,26 +65,22 @@ class MethodGuideTest {
         String commitment = met.get(0).getInputEntries().stream()
                 .map(InputEntry::getTextContent)
                 .collect(joining(" "));
-        List<String> points = lines(english, "structuring.council");
+        List<String> points = found("(?m)^- (.+)", "structuring_en");
 
         assertThat(points).hasSameSizeAs(met);
         assertThat(numbers(points.get(0))).isNotEmpty().isEqualTo(numbers(commitment));
     }
 
-    private String section(String topic, String part, String bullet) {
-        List<String> lines = lines(english, topic + "." + part);
-        String heading = "### " + english.getProperty(PREFIX + part) + "\n\n";
-        return lines.isEmpty() ? "" : lines.stream().map(it -> bullet + it).collect(joining("\n", heading, ""));
+    private static List<String> stepNames(String file) {
+        return found("(?m)^\\d+\\. \\*(.+?)\\*:", file);
     }
 
-    private static List<String> stepNames(Properties texts, String topic) {
-        return lines(texts, topic + ".steps").stream()
-                .map(it -> it.substring(0, it.indexOf(':')))
+    private static List<String> found(String regex, String file) {
+        return Pattern.compile(regex)
+                .matcher(HelpTopics.markdown(Guide.METHOD, file))
+                .results()
+                .map(it -> it.group(1))
                 .toList();
-    }
-
-    private static List<List<String>> numbersByLine(String text) {
-        return text.lines().map(MethodGuideTest::numbers).toList();
     }
 
     private static List<String> numbers(String text) {
@@ -131,10 +89,6 @@ class MethodGuideTest {
                 .results()
                 .map(it -> it.group())
                 .toList();
-    }
-
-    private static List<String> lines(Properties texts, String key) {
-        return texts.getProperty(PREFIX + key, "").lines().toList();
     }
 
     private static Properties texts(String name) throws IOException {

@@ -57,10 +57,10 @@ class OneVocabularyTest {
     @BeforeAll
     static void readFormsInBothLanguages() throws IOException {
         try (Stream<Path> files = Files.list(I18N)) {
-            texts = MessageBundles.of(
-                    files.map(it -> "i18n/" + it.getFileName().toString().replaceFirst("(_en)?\\.properties", ""))
-                            .distinct()
-                            .toArray(String[]::new));
+            texts = MessageBundles.of(files.filter(Files::isRegularFile)
+                    .map(it -> "i18n/" + it.getFileName().toString().replaceFirst("(_en)?\\.properties", ""))
+                    .distinct()
+                    .toArray(String[]::new));
         }
         try (Stream<Path> files = Files.walk(Path.of("forms"))) {
             for (Path file : files.filter(it -> it.toString().endsWith(".form")).toList()) {

@@ -4,10 +4,13 @@ import java.text.Collator;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
-import java.util.Objects;
+import java.util.stream.Stream;
 import org.hito.dashboard.help.Guide;
-import org.hito.initiative.Phase;
+import org.hito.dashboard.help.HelpTopic;
+import org.hito.dashboard.help.HelpTopics;
 import org.hito.platform.i18n.SearchableMessageSource;
+import org.hito.platform.layout.LayoutUserProvider;
+import org.hito.platform.layout.PageLayout;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
@@ -18,35 +21,39 @@ import org.springframework.web.bind.annotation.RequestParam;
 @Controller
 class HelpPages {
 
-    /** @param council what the council looks for in a phase */
-    record Topic(
-            String id,
-            String title,
-            List<String> paragraphs,
-            List<String> steps,
-            List<String> council,
-            List<String> example) {}
-
     record Term(String name, String meaning) {}
 
+    private final HelpTopics topics;
+    private final PageLayout layout;
     private final SearchableMessageSource texts;
 
-    HelpPages(SearchableMessageSource texts) {
+    HelpPages(HelpTopics topics, PageLayout layout, SearchableMessageSource texts) {
+        this.topics = topics;
+        this.layout = layout;
         this.texts = texts;
     }
 
+    /** A link to a topic that no longer exists opens its guide. */
     @GetMapping("/help")
-    String help(@RequestParam(required = false) @Nullable Guide guide, Locale locale, Model model) {
+    String help(
+            @RequestParam(required = false) @Nullable Guide guide,
+            @RequestParam(defaultValue = "") String topic,
+            Locale locale,
+            Model model) {
         if (guide == null) {
-            model.addAttribute("guides", Guide.values());
-            return "dashboard/help/index";
+            return index(model);
         }
-        List<Topic> topics =
-                guide.topics().stream().map(it -> topic(guide, it, locale)).toList();
+        List<HelpTopic> all = topics.of(guide, locale);
+        int position = guide.topics().indexOf(topic);
         model.addAttribute("guide", guide);
-        model.addAttribute("topics", topics);
-        model.addAttribute("phases", Phase.values());
-        return "dashboard/help/guide";
+        if (position < 0) {
+            model.addAttribute("topics", all);
+            return "dashboard/help/guide";
+        }
+        model.addAttribute("topic", all.get(position));
+        model.addAttribute("previous", position > 0 ? all.get(position - 1) : null);
+        model.addAttribute("next", position + 1 < all.size() ? all.get(position + 1) : null);
+        return "dashboard/help/topic";
     }
 
     @GetMapping("/help/glossary")
@@ -59,21 +66,16 @@ class HelpPages {
         return "dashboard/help/glossary";
     }
 
-    private Topic topic(Guide guide, String id, Locale locale) {
-        String key = "help." + guide.slug() + "." + id;
-        return new Topic(
-                id,
-                text(key + ".title", locale),
-                lines(key + ".text", locale),
-                lines(key + ".steps", locale),
-                lines(key + ".council", locale),
-                lines(key + ".example", locale));
-    }
-
-    private List<String> lines(String key, Locale locale) {
-        return Objects.requireNonNullElse(texts.getMessage(key, null, "", locale), "")
-                .lines()
-                .toList();
+    private String index(Model model) {
+        LayoutUserProvider.Person reader = layout.getPerson();
+        List<String> roles = reader == null ? List.of() : reader.roles();
+        model.addAttribute("roles", roles);
+        model.addAttribute(
+                "guides",
+                Stream.of(Guide.values())
+                        .sorted(Comparator.comparing(it -> !it.isFor(roles)))
+                        .toList());
+        return "dashboard/help/index";
     }
 
     private String text(String key, Locale locale) {
