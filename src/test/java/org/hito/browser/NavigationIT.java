@@ -151,7 +151,7 @@ class NavigationIT {
 
     private static void check(PlainVisitor visitor, String link) {
         assertThat(visitor.open(link).content()).as(link).isNotBlank().doesNotContain("??");
-        assertThat(visitor.links("bar-tools")).as(link).contains("/help");
+        assertThat(visitor.links("bar-tools")).as(link).anyMatch(it -> it.startsWith("/help"));
     }
 
     private String initiative(String name) {

@@ -42,6 +42,7 @@ public class PageLayout {
     private final HttpServletRequest request;
     private final SingletonSupplier<Optional<LayoutUserProvider>> people;
     private final SingletonSupplier<Optional<OpenTaskCounter>> taskCounter;
+    private final SingletonSupplier<Optional<HelpLinks>> help;
     private final List<MenuEntry> menu;
     private final CommunityProfile community;
     private final DateFormatter dateFormatter;
@@ -52,6 +53,7 @@ public class PageLayout {
             HttpServletRequest request,
             ObjectProvider<LayoutUserProvider> layoutUserProvider,
             ObjectProvider<OpenTaskCounter> taskCounter,
+            ObjectProvider<HelpLinks> help,
             ObjectProvider<MenuEntry> menu,
             CommunityProfile community,
             DateFormatter dateFormatter,
@@ -60,6 +62,7 @@ public class PageLayout {
         this.request = request;
         this.people = SingletonSupplier.of(() -> layoutUserProvider.stream().findFirst());
         this.taskCounter = SingletonSupplier.of(() -> taskCounter.stream().findFirst());
+        this.help = SingletonSupplier.of(() -> help.stream().findFirst());
         this.menu = menu.stream().toList();
         this.community = community;
         this.dateFormatter = dateFormatter;
@@ -109,6 +112,11 @@ public class PageLayout {
 
     public MainMenu menuFor(LayoutUserProvider.@Nullable Person person) {
         return new MainMenu(menu, person, path());
+    }
+
+    /** The URL of the help's topic for the current page, or of its index. */
+    public String helpFor(LayoutUserProvider.Person person) {
+        return help.obtain().flatMap(it -> it.topicOf(path(), person.roles())).orElse("/help");
     }
 
     /** Whether the current page is at or under this path. */
