@@ -19,11 +19,12 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Checks the links of all Markdown files, the index of the manual, and the labels that the manual quotes. */
-class ManualTest {
+/** Checks the links of all Markdown files, the index of the manual, and the labels that the manual and the help quote. */
+public class ManualTest {
 
     private static final Path MANUAL = Path.of("src/docs");
     private static final Path DECISIONS = MANUAL.resolve("adr");
+    private static final Path HELP = Path.of("src/main/resources/i18n/help");
     private static final String INDEX = "README.md";
 
     private static final Pattern CODE_BLOCK = Pattern.compile("(?ms)^ *```.*?^ *```");
@@ -34,6 +35,7 @@ class ManualTest {
     private static final Pattern ITALICS = Pattern.compile("(?<![*\\w\\\\])\\*(?!\\s)([^*|]+)(?<!\\s)\\*(?![*\\w])");
     private static final Pattern MENU_SEPARATOR = Pattern.compile("\\s[›→>]\\s");
     private static final Pattern PLACEHOLDER = Pattern.compile("\\{[^{}]*}|…");
+    private static final Pattern MODEL_LABEL = Pattern.compile("(?: name=|\"label\": *)\"([^\"]+)\"");
 
     private record Link(Path file, String anchor) {}
 
@@ -67,10 +69,12 @@ class ManualTest {
     }
 
     @Test
-    void everyLabelInItalicsIsAnEnglishText() throws IOException {
-        Set<String> texts = englishTexts();
+    void everyLabelInItalicsIsATextInThePagesLanguage() throws IOException {
+        Set<String> english = bundleTexts(true);
+        Set<String> spanish = spanishTexts();
         List<String> unknown = new ArrayList<>();
         for (Path page : markdownFiles()) {
+            Set<String> texts = isSpanish(page) ? spanish : english;
             labels(Files.readString(page)).stream()
                     .filter(label -> !texts.contains(label))
                     .forEach(label -> unknown.add(page + ": " + label));
@@ -112,16 +116,26 @@ class ManualTest {
     private static Set<String> anchors(String markdown) {
         Set<String> anchors = new HashSet<>();
         HEADING.matcher(CODE_BLOCK.matcher(markdown).replaceAll("")).results().forEach(heading -> {
-            String anchor = heading.group(1)
-                    .toLowerCase(Locale.ROOT)
-                    .replaceAll("[^\\p{L}\\p{N} _-]", "")
-                    .replace(' ', '-');
+            String anchor = anchor(heading.group(1));
             String unique = anchor;
             for (int repeat = 1; !anchors.add(unique); repeat++) {
                 unique = anchor + "-" + repeat;
             }
         });
         return anchors;
+    }
+
+    /** The anchor that GitHub gives the first heading with this text. */
+    public static String anchor(String heading) {
+        return heading.toLowerCase(Locale.ROOT)
+                .replaceAll("[^\\p{L}\\p{N} _-]", "")
+                .replace(' ', '-');
+    }
+
+    private static boolean isSpanish(Path page) {
+        return page.startsWith(HELP)
+                ? !page.toString().endsWith("_en.md")
+                : page.toString().endsWith(".es.md");
     }
 
     private static List<String> labels(String markdown) {
@@ -147,9 +161,23 @@ class ManualTest {
                 .replaceAll("^ |[ .:]+$", "");
     }
 
-    private static Set<String> englishTexts() throws IOException {
+    /** The models and forms are written in Spanish, and only their translations are in bundles. */
+    private static Set<String> spanishTexts() throws IOException {
+        Set<String> texts = bundleTexts(false);
+        List<Path> models = files(Path.of("bpmn"), ".bpmn");
+        models.addAll(files(Path.of("forms"), ".form"));
+        for (Path model : models) {
+            MODEL_LABEL.matcher(Files.readString(model)).results().forEach(it -> texts.add(normalised(it.group(1))));
+        }
+        return texts;
+    }
+
+    private static Set<String> bundleTexts(boolean english) throws IOException {
         Set<String> texts = new HashSet<>();
-        for (Path file : files(Path.of("src/main/resources"), "_en.properties")) {
+        for (Path file : files(Path.of("src/main/resources"), ".properties")) {
+            if (file.toString().endsWith("_en.properties") != english) {
+                continue;
+            }
             Properties properties = new Properties();
             try (Reader reader = Files.newBufferedReader(file)) {
                 properties.load(reader);

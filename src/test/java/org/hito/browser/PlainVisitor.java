@@ -92,7 +92,7 @@ final class PlainVisitor {
     Optional<String> link(String prefix, String label) {
         return all(page, "a")
                 .filter(it -> text(it).contains(label))
-                .map(it -> HtmlUtils.htmlUnescape(it.getAttributeValue("href")))
+                .map(PlainVisitor::target)
                 .filter(it -> it.startsWith(prefix))
                 .findFirst();
     }
@@ -115,11 +115,25 @@ final class PlainVisitor {
 
     /** The targets of the links inside elements of this CSS class. */
     List<String> links(String cssClass) {
-        return all(page, "nav", "div", "ul")
+        return anchors(cssClass).map(PlainVisitor::target).toList();
+    }
+
+    /** The target of the link with exactly this text inside an element of this CSS class. */
+    Optional<String> linkIn(String cssClass, String label) {
+        return anchors(cssClass)
+                .filter(it -> text(it).strip().equals(label))
+                .map(PlainVisitor::target)
+                .findFirst();
+    }
+
+    private Stream<Element> anchors(String cssClass) {
+        return all(page, "nav", "div", "ul", "li")
                 .filter(it -> (" " + it.getAttributeValue("class") + " ").contains(" " + cssClass + " "))
-                .flatMap(it -> all(it, "a"))
-                .map(it -> HtmlUtils.htmlUnescape(it.getAttributeValue("href")))
-                .toList();
+                .flatMap(it -> all(it, "a"));
+    }
+
+    private static String target(Element link) {
+        return HtmlUtils.htmlUnescape(link.getAttributeValue("href"));
     }
 
     /** The text of the page without its header and navigation. */
