@@ -185,6 +185,7 @@ class SoundPagesIT {
                 "/initiatives/" + told + "/communications",
                 "/initiatives/" + told + "/communications/new");
         see(pages, "admin", "/communities", "/community", "/community/export");
+        see(pages, "chair", "/help", "/help?guide=DIRECTOR", "/help?guide=DIRECTOR&topic=firms");
         for (String person : List.of("director", "professional", "secretary", "chair", "council1", "advisor1")) {
             see(pages, person, "/", "/inbox");
         }
