@@ -290,13 +290,6 @@
     </w:pPr>
     <w:rPr><w:color w:val="55595C"/></w:rPr>
   </w:style>
-  <w:style w:type="paragraph" w:customStyle="1" w:styleId="TableBlankDetail">
-    <w:name w:val="Table Blank Detail"/>
-    <w:basedOn w:val="TableDetail"/>
-    <w:pPr>
-      <w:spacing w:before="40" w:after="160"/>
-    </w:pPr>
-  </w:style>
   <w:style w:type="paragraph" w:customStyle="1" w:styleId="FormCode">
     <w:name w:val="Form Code"/>
     <w:basedOn w:val="TableText"/>

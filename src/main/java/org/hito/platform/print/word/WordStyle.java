@@ -32,7 +32,6 @@ enum WordStyle {
     TABLE_HEADING("TableHeading"),
     TABLE_NUMBER_HEADING("TableNumberHeading"),
     TABLE_DETAIL("TableDetail"),
-    TABLE_BLANK_DETAIL("TableBlankDetail"),
     FORM_CODE("FormCode"),
     FORM_SMALL_TEXT("FormSmallText"),
     FORM_SMALL_HEADING("FormSmallHeading"),

@@ -1,18 +1,15 @@
 package org.hito.platform.print.word;
 
-import java.math.BigInteger;
 import java.util.List;
 import org.hito.platform.print.Block;
 import org.openxmlformats.schemas.wordprocessingml.x2006.main.CTBody;
-import org.openxmlformats.schemas.wordprocessingml.x2006.main.CTBorder;
 import org.openxmlformats.schemas.wordprocessingml.x2006.main.CTP;
 import org.openxmlformats.schemas.wordprocessingml.x2006.main.CTRow;
 import org.openxmlformats.schemas.wordprocessingml.x2006.main.CTTc;
-import org.openxmlformats.schemas.wordprocessingml.x2006.main.CTTcBorders;
 import org.openxmlformats.schemas.wordprocessingml.x2006.main.STBorder;
 import org.openxmlformats.schemas.wordprocessingml.x2006.main.STVerticalJc;
 
-/** Writes a table of data. A table whose columns have no headings has no header row. Empty rows have room to write in. */
+/** Writes a table of data. A table whose columns have no headings has no header row.  */
 final class WordTable {
 
     /** Word cuts off a row that may not split and is taller than a page. So a row with more lines than this may split. */
@@ -22,12 +19,6 @@ final class WordTable {
     private static final double CHARACTER_WIDTH = 5;
 
     private static final int CELL_MARGINS = 10;
-    private static final int HANDWRITING_HEIGHT = 22;
-
-    // as in the table style; the width is in eighths of a point
-    private static final BigInteger HAIRLINE_WIDTH = BigInteger.valueOf(4);
-    private static final String HAIRLINE_COLOUR = "C9C8C2";
-
     private final List<Block.Column> columns;
     private final WordGrid grid;
 
@@ -49,8 +40,7 @@ final class WordTable {
             writer.addHeader(colour);
         }
         for (int i = 0; i < table.rows().size(); i++) {
-            boolean last = i == table.rows().size() - 1;
-            writer.add(table.rows().get(i), last, !last && table.isShort());
+            writer.add(table.rows().get(i), i < table.rows().size() - 1 && table.isShort());
         }
     }
 
@@ -71,7 +61,7 @@ final class WordTable {
     }
 
     /** @param keptWithNext whether the next row must start on the same page */
-    private void add(Block.Row content, boolean last, boolean keptWithNext) {
+    private void add(Block.Row content, boolean keptWithNext) {
         CTRow row = grid.addRow();
         int lines = 0;
         for (int i = 0; i < columns.size(); i++) {
@@ -83,33 +73,17 @@ final class WordTable {
         if (keptTogether) {
             row.getTrPr().addNewCantSplit();
         }
-        boolean blank = lines == 0;
+
         boolean hasDetails = !content.details().isEmpty();
-        if (blank) {
-            WordGrid.setMinimumHeight(row, HANDWRITING_HEIGHT);
-        }
-        if (blank && columns.size() > 1) {
-            row.getTcList().forEach(WordTable::drawBox);
-        } else if (hasDetails) {
+        if (hasDetails) {
             row.getTcList()
                     .forEach(it -> it.getTcPr().addNewTcBorders().addNewBottom().setVal(STBorder.NIL));
         }
-        boolean ruledLineFollows = blank && columns.size() == 1 && !last;
-        if (keptWithNext || (hasDetails ? keptTogether : ruledLineFollows)) {
+        if (keptWithNext || (hasDetails && keptTogether)) {
             WordGrid.keepWithNext(row);
         }
         if (hasDetails) {
-            addDetails(content.details(), blank, keptWithNext);
-        }
-    }
-
-    /** Shows where to write in an empty row. */
-    private static void drawBox(CTTc cell) {
-        CTTcBorders borders = cell.getTcPr().addNewTcBorders();
-        for (CTBorder side : List.of(borders.addNewLeft(), borders.addNewRight())) {
-            side.setVal(STBorder.SINGLE);
-            side.setSz(HAIRLINE_WIDTH);
-            side.setColor(HAIRLINE_COLOUR);
+            addDetails(content.details(), keptWithNext);
         }
     }
 
@@ -120,14 +94,10 @@ final class WordTable {
         return column == 0 && columns.size() > 1 ? WordStyle.TABLE_ROW_HEADING : WordStyle.TABLE_TEXT;
     }
 
-    private void addDetails(List<Block.Detail> details, boolean belowBlankCells, boolean keptWithNext) {
+    private void addDetails(List<Block.Detail> details, boolean keptWithNext) {
         CTRow row = grid.addRow();
         CTTc cell = grid.addCellAcrossAllColumns(row);
-        if (belowBlankCells && columns.size() > 1) {
-            drawBox(cell);
-        } else {
-            cell.getTcPr().addNewTcBorders().addNewTop().setVal(STBorder.NIL);
-        }
+        cell.getTcPr().addNewTcBorders().addNewTop().setVal(STBorder.NIL);
         int lines = 0;
         for (Block.Detail detail : details) {
             addDetail(cell, detail);
@@ -142,8 +112,7 @@ final class WordTable {
     }
 
     private static void addDetail(CTTc cell, Block.Detail detail) {
-        CTP first = WordText.styled(
-                cell.addNewP(), detail.text().isBlank() ? WordStyle.TABLE_BLANK_DETAIL : WordStyle.TABLE_DETAIL);
+        CTP first = WordText.styled(cell.addNewP(), WordStyle.TABLE_DETAIL);
         String label = WordText.oneLine(detail.label());
         if (!label.isEmpty()) {
             boolean punctuated = ":?.".indexOf(label.charAt(label.length() - 1)) >= 0;

@@ -168,30 +168,6 @@ class WordFileTest {
     }
 
     @Test
-    void emptyRowsHaveRoomToWriteIn() throws IOException {
-        Block.Row line = new Block.Row(List.of(""), List.of());
-        Block lines = new Block.Table(List.of(new Block.Column("", 100, false)), List.of(line, line));
-        Block boxes = new Block.Table(
-                COLUMNS, List.of(new Block.Row(List.of(), List.of(new Block.Detail("Entregable", "")))));
-
-        XWPFDocument file = read(document(null, List.of(lines, boxes)));
-
-        assertThat(file.getTables().get(0).getRows())
-                .extracting(XWPFTableRow::getHeight)
-                .containsExactly(440, 440);
-        assertThat(file.getTables()
-                        .get(1)
-                        .getRow(1)
-                        .getCell(1)
-                        .getCTTc()
-                        .getTcPr()
-                        .getTcBorders()
-                        .isSetLeft())
-                .isTrue();
-        assertThat(file.getDocument().validate()).isTrue();
-    }
-
-    @Test
     void neighbouringTablesStayApart() throws IOException {
         Block table = new Block.Table(COLUMNS, List.of());
 
