@@ -38,7 +38,19 @@ public record QuestionnaireExport(Phase phase, Locale language, List<Step> steps
     public record Question(String code, Field field, String text) {}
 
     /** @param name the path of the column that names a row, or empty */
-    public record Table(String code, Field list, List<Field> columns, String name, List<Row> rows) {}
+    public record Table(String code, Field list, List<Field> columns, String name, List<Row> rows) {
+
+        /** Empty if no column names a row. */
+        public String nameOf(Row row) {
+            int column = nameColumn();
+            return column < 0 ? "" : row.texts().get(column);
+        }
+
+        /** The index of the column that names a row, or -1. */
+        public int nameColumn() {
+            return columns.stream().map(Field::path).toList().indexOf(name);
+        }
+    }
 
     /**
      * @param index its position in the step's answers

@@ -160,16 +160,34 @@ class WordImportIT {
     }
 
     @Test
+    void anUnreadableValueOfALaterVersionKeepsTheEarlierOne() {
+        byte[] file = word.download("es");
+        String list = word.code(file, STEP, LIST);
+        Consultant consultant = new Consultant(file).answer(word.code(file, STEP, "adopt"), "Un sello de origen común");
+        for (int row = 0; row < 3; row++) {
+            consultant
+                    .cell(list, row, heading(file, list, 0), "Caso " + row)
+                    .cell(list, row, heading(file, list, 2), "Duplicó sus ventas en " + row + " años")
+                    .cell(list, row, dateHeading(file), "0" + (row + 1) + "/12/2025");
+        }
+        word.confirm(word.upload(consultant.save()));
+
+        JsonNode result = word.confirm(word.upload(consultant
+                .cell(list, 1, dateHeading(file), "por confirmar")
+                .cell(list, 2, dateHeading(file), "")
+                .removeRow(list, 0)
+                .save()));
+
+        assertThat(team.data(STEP).path(LIST).findValuesAsString("name")).containsExactly("Caso 1", "Caso 2");
+        assertThat(team.data(STEP).findValuesAsString("studiedOn")).containsExactly("2025-12-02");
+        assertThat(unread(result)).containsExactly("NOT_UNDERSTOOD por confirmar");
+    }
+
+    @Test
     void oneRowsSlipDoesNotChangeHowAnotherIsRead() {
         byte[] file = word.download("es");
         String list = word.code(file, STEP, LIST);
-        String heading = word.exportOf(file).steps().stream()
-                .flatMap(it -> it.lists().stream())
-                .flatMap(it -> it.columns().stream())
-                .filter(it -> it.path().equals(LIST + ".studiedOn"))
-                .findFirst()
-                .orElseThrow()
-                .label();
+        String heading = dateHeading(file);
 
         JsonNode result = word.confirm(word.upload(new Consultant(file)
                 .cell(list, 0, heading, "05-12-2025")
@@ -362,6 +380,16 @@ class WordImportIT {
                 .orElseThrow()
                 .columns()
                 .get(column)
+                .label();
+    }
+
+    private String dateHeading(byte[] file) {
+        return word.exportOf(file).steps().stream()
+                .flatMap(it -> it.lists().stream())
+                .flatMap(it -> it.columns().stream())
+                .filter(it -> it.path().equals(LIST + ".studiedOn"))
+                .findFirst()
+                .orElseThrow()
                 .label();
     }
 

@@ -43,6 +43,7 @@ final class ReturnedAnswers {
     private final ObjectNode base;
     private final ObjectNode answers;
     private final List<Entry> written = new ArrayList<>();
+    private final List<Entry> unreadable = new ArrayList<>();
 
     /**
      * @param current the step's draft today
@@ -108,8 +109,31 @@ final class ReturnedAnswers {
                 .filter(it -> !it.valueIn(base).isMissingNode())
                 .forEach(it -> holder(answers, it.path())
                         .set(it.key(), it.valueIn(base).deepCopy()));
+        keepUnreadable(answers, base);
         nameHiddenAnswers();
         return Draft.of(schema, initial, answers);
+    }
+
+    /** An unreadable text changes nothing, so its answer stays that of the file's earlier version. An amount keeps its currency. */
+    private void keepUnreadable(ObjectNode holder, JsonNode earlier) {
+
+        unreadable.stream()
+                .filter(it -> it.holder() == holder && earlier.has(it.field().key()))
+                .flatMap(it ->
+                        Stream.of(it.field().key(), it.field().properties().get(FormField.CURRENCY)))
+                .filter(key -> key != null && earlier.has(key))
+                .forEach(key -> holder.set(key, earlier.path(key).deepCopy()));
+        holder.forEachEntry((key, value) -> {
+            if (value instanceof ObjectNode group) {
+                keepUnreadable(group, earlier.path(key));
+            }
+            for (ObjectNode row : RowIds.rows(value)) {
+                RowIds.rows(earlier.path(key)).stream()
+                        .filter(it -> RowIds.of(it).equals(RowIds.of(row)))
+                        .findFirst()
+                        .ifPresent(it -> keepUnreadable(row, it));
+            }
+        });
     }
 
     /** @param above the path of the row's list with a dot, or empty */
@@ -146,7 +170,8 @@ final class ReturnedAnswers {
                         it -> it.field().path().replaceFirst("\\.?[^.]*$", ""),
                         LinkedHashMap::new,
                         Collectors.toList()))
-                .forEach((parent, level) -> values.write(schema.field(parent).orElse(root), level));
+                .forEach((parent, level) ->
+                        unreadable.addAll(values.write(schema.field(parent).orElse(root), level)));
     }
 
     private void writeList(Table table, List<ReturnedFile.Row> returned) {
@@ -242,14 +267,9 @@ final class ReturnedAnswers {
     }
 
     private static String rowName(Table table, ReturnedFile.Row line, int number) {
-        int column = table.columns().stream()
-                .map(QuestionnaireExport.Field::path)
-                .toList()
-                .indexOf(table.name());
+
         Integer index = line.index();
-        String exportedName = index == null || column < 0
-                ? ""
-                : table.rows().get(index).texts().get(column);
+        String exportedName = index == null ? "" : table.nameOf(table.rows().get(index));
         String name = line.cells().getOrDefault(table.name(), exportedName);
         return name.isBlank() ? String.valueOf(number) : StringUtils.abbreviate(name, "…", 60);
     }

@@ -141,12 +141,9 @@ final class ReturnedList {
     }
 
     private boolean hasSameName(Line line, Row row) {
-        int column = table.columns().stream()
-                .map(QuestionnaireExport.Field::path)
-                .toList()
-                .indexOf(table.name());
-        String name = NameNormaliser.of(line.texts().getOrDefault(column, ""));
-        return !name.isEmpty() && name.equals(NameNormaliser.of(row.texts().get(column)));
+
+        String name = NameNormaliser.of(line.texts().getOrDefault(table.nameColumn(), ""));
+        return !name.isEmpty() && name.equals(NameNormaliser.of(table.nameOf(row)));
     }
 
     private Map<String, String> changes(Line line, @Nullable Row exported) {

@@ -1,10 +1,12 @@
 package org.hito.creation.questionnaire.wordimport;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Stream;
 import org.hito.command.FormVersion;
 import org.hito.creation.questionnaire.QuestionnaireExport;
@@ -49,17 +51,30 @@ final class ReturnedValues {
      *
      * @param parent the list or group whose fields the entries have
      * @param entries all with the same holder
+     * @return the entries whose text was not understood
      */
-    void write(FormField parent, List<Entry> entries) {
+    List<Entry> write(FormField parent, List<Entry> entries) {
         Map<FormField, String> words = new LinkedHashMap<>();
-        entries.forEach(it -> words.put(it.field(), String.join("\n", marks(it).words())));
+        Map<FormField, MarkedChoices> marks = new HashMap<>();
+        for (Entry entry : entries) {
+            MarkedChoices marked = marks(entry);
+            marks.put(entry.field(), marked);
+            words.put(entry.field(), String.join("\n", marked.words()));
+        }
         PastedCells.Read read = pasted.read(parent, words, language);
-        entries.forEach(it -> write(it, marks(it), read, parent.type() == FieldType.LIST));
+        List<Entry> unreadable = new ArrayList<>();
+        for (Entry entry : entries) {
+            if (!write(
+                    entry, Objects.requireNonNull(marks.get(entry.field())), read, parent.type() == FieldType.LIST)) {
+                unreadable.add(entry);
+            }
+        }
         // An amount can name the currency of its row.
         entries.getFirst()
                 .holder()
                 .setAll(read.values()
                         .remove(words.keySet().stream().map(FormField::key).toList()));
+        return unreadable;
     }
 
     private static MarkedChoices marks(Entry entry) {
@@ -75,7 +90,8 @@ final class ReturnedValues {
                 splits ? entry.text().replace(';', '\n') : entry.text(), entry.printed(), choices, several);
     }
 
-    private void write(Entry entry, MarkedChoices marks, PastedCells.Read read, boolean inList) {
+    /** Returns false if nothing of the text was understood. */
+    private boolean write(Entry entry, MarkedChoices marks, PastedCells.Read read, boolean inList) {
         FormField field = entry.field();
         JsonNode typed = read.values().path(field.key());
         String notTaken = read.notTaken().contains(field) ? String.join("\n", marks.words()) : null;
@@ -91,7 +107,7 @@ final class ReturnedValues {
             // As after a paste, the list asks what the word means.
             entry.holder().put(field.key(), notTaken);
             unread.add(UnreadReason.CHOICE_IN_DOUBT, entry.place(), notTaken);
-            return;
+            return true;
         }
         if (notTaken != null) {
             unread.add(UnreadReason.NOT_UNDERSTOOD, entry.place(), notTaken);
@@ -108,9 +124,10 @@ final class ReturnedValues {
             values.removeIf(it -> it.equals(entry.holder().path(field.key())));
         }
         if (values.isEmpty()) {
-            if (notTaken == null) {
-                entry.holder().remove(field.key());
+            if (notTaken != null) {
+                return false;
             }
+            entry.holder().remove(field.key());
         } else if (field.type().isMultipleChoice()) {
             entry.holder().putArray(field.key()).addAll(values);
         } else if (values.size() == 1 && !field.isUnknownChoice(values.getFirst())) {
@@ -120,7 +137,9 @@ final class ReturnedValues {
                     values.size() > 1 ? UnreadReason.SEVERAL_CHOICES : UnreadReason.NOT_UNDERSTOOD,
                     entry.place(),
                     entry.text());
+            return false;
         }
+        return true;
     }
 
     private static JsonNode valueOf(FormField field, String choice) {
