@@ -31,6 +31,8 @@ public final class Region {
 
     private static final Pattern CELL = Pattern.compile("[\\s\\u00a0]*[\\t;][\\s\\u00a0]*");
 
+    private static final Pattern SHORT_NUMBER = Pattern.compile("\\d{1,2}");
+
     /** A department must be called one, because Caldas, Bolívar and Sucre are towns too. */
     private static final Pattern DEPARTMENT = Pattern.compile("(?i)(departamento|depto|dpto)\\b");
 
@@ -48,8 +50,9 @@ public final class Region {
     /** Reads names and codes as people paste them: one on each line, from spreadsheet cells, or in a sentence with commas. */
     public static Region parse(String text) {
         Map<String, String> names = new LinkedHashMap<>();
+        boolean numbered = text.lines().anyMatch(Region::hasRowNumberOrCount);
         text.lines()
-                .flatMap(Region::places)
+                .flatMap(line -> places(line, numbered))
                 .map(it -> LIST_MARK
                         .matcher(it.replaceAll("[\\s\\u00a0\\p{Cntrl}]+", " ").strip())
                         .replaceFirst(""))
@@ -82,13 +85,38 @@ public final class Region {
         return region;
     }
 
-    /** A department's code counts only alone on its line. Beside a town, a number is usually that of a row, or a count. */
-    private static Stream<String> places(String line) {
-        List<String> cells =
-                CELL.splitAsStream(line.strip()).filter(it -> !it.isEmpty()).toList();
-        if (cells.size() == 1 && cells.getFirst().matches("\\d{1,2}")) {
-            return Stream.of(withCode(cells.getFirst()));
+    private static List<String> cells(String line) {
+        return CELL.splitAsStream(line.strip()).filter(it -> !it.isEmpty()).toList();
+    }
+
+    /** Whether the line has towns and short numbers, and none of these is the code of a town's department. */
+    private static boolean hasRowNumberOrCount(String line) {
+        List<Integer> numbers = cells(line).stream()
+                .filter(SHORT_NUMBER.asMatchPredicate())
+                .map(Integer::valueOf)
+                .toList();
+        if (numbers.isEmpty()) {
+            return false;
         }
+        List<Integer> departments = cells(line).stream()
+                .flatMap(it -> Municipalities.codes(it).stream())
+                .map(it -> Integer.valueOf(Municipalities.department(it)))
+                .toList();
+        return !departments.isEmpty() && Collections.disjoint(numbers, departments);
+    }
+
+    /**
+     * A department's code means the whole department only alone on its line. Beside a town, it tells namesakes apart.
+     *
+     * @param numbered whether the list has row numbers or counts, which may equal a department's code by chance
+     */
+    private static Stream<String> places(String line, boolean numbered) {
+        if (SHORT_NUMBER.matcher(String.join(";", cells(line))).matches()) {
+            return Stream.of(withCode(cells(line).getFirst()));
+        }
+        List<String> cells = cells(line).stream()
+                .filter(it -> !numbered || !SHORT_NUMBER.matcher(it).matches())
+                .toList();
         List<String> names = cells.stream()
                 .filter(it -> it.chars().anyMatch(Character::isLetter))
                 .toList();

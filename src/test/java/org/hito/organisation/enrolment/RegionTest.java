@@ -64,6 +64,14 @@ class RegionTest {
                 .containsExactly("Barbosa (Santander)");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"67\tMedellín\n68\tBarbosa", "Medellín;41\nBarbosa;68"})
+    void aRowNumberOrCountDoesNotChooseAmongNamesakes(String list) {
+        assertThat(List.of("Barbosa (Santander)", "Barbosa (Antioquia)"))
+                .filteredOn(validated(list)::contains)
+                .containsExactly("Barbosa (Antioquia)");
+    }
+
     @Test
     void aDepartmentAfterItsTownIsNoSecondTown() {
         assertThat(List.of("Sincelejo", "Sucre (Sucre)"))
