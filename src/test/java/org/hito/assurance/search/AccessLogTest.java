@@ -8,6 +8,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
 import java.util.stream.Stream;
 import org.hito.audit.AuditEntry;
 import org.hito.audit.AuditLog;
@@ -15,6 +17,8 @@ import org.hito.audit.AuditStream;
 import org.hito.creation.phase.CreationFixture;
 import org.hito.creation.phase.CreationFixture.Stage;
 import org.hito.platform.MovableClock;
+import org.hito.platform.lock.WaitLimit;
+import org.hito.platform.print.Rendering;
 import org.hito.testing.Answer;
 import org.hito.testing.Api;
 import org.hito.testing.As;
@@ -55,6 +59,32 @@ class AccessLogTest {
     @BeforeEach
     void auditor() {
         auditor = fixture.person("auditor", "AUDITOR");
+    }
+
+    @Test
+    void anExportThatABusyServerRefusesIsNotLogged() throws InterruptedException {
+        CountDownLatch begun = new CountDownLatch(2);
+        CompletableFuture<Boolean> end = new CompletableFuture<>();
+        for (int i = 0; i < 2; i++) {
+            Thread.ofVirtual()
+                    .start(() -> Rendering.run(() -> {
+                        begun.countDown();
+                        return end.join();
+                    }));
+        }
+        try {
+            begun.await();
+            WaitLimit.during(
+                    Duration.ZERO,
+                    () -> Stream.of("/api/actors.xlsx", "/api/decisions/export?format=pdf")
+                            .forEach(it -> Answer.of(mvc, 503, get(it).with(as.person(auditor)))));
+        } finally {
+            end.complete(true);
+        }
+        Answer.of(mvc, 200, get("/api/actors.csv").with(as.person(auditor)));
+
+        assertThat(logged("actor.register-exported", auditor, "format")).containsExactly("csv");
+        assertThat(logged("council.decisions-exported", auditor, "format")).isEmpty();
     }
 
     @Test

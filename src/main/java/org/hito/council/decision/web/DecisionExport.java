@@ -83,11 +83,13 @@ class DecisionExport {
         if (!FORMATS.contains(format)) {
             throw new BadInput("problem.bad-choice", "format", String.join(", ", FORMATS));
         }
+        // A busy server may refuse the PDF, which is then no export.
+        byte[] pdf = format.equals("pdf") ? decisionRegisterPdf.print(filter) : null;
         register.recordExport(format, query.parameters());
         response.setHeader("Content-Disposition", "attachment; filename=\"decisions." + format + "\"");
-        if (format.equals("pdf")) {
+        if (pdf != null) {
             response.setContentType("application/pdf");
-            response.getOutputStream().write(decisionRegisterPdf.print(filter));
+            response.getOutputStream().write(pdf);
         } else {
             response.setContentType("text/csv");
             response.setCharacterEncoding(StandardCharsets.UTF_8);

@@ -88,8 +88,11 @@ class SheetDownloads {
     private void write(SheetFormat format, OrganisationQuery query, Locale locale, HttpServletResponse response)
             throws IOException {
         OrganisationFilter filter = query.filter();
-        organisations.logExport(extension(format), query.told());
-        export.write(format, filter, locale, () -> startDownload(format, "actors", response));
+        organisations.requireReader();
+        export.write(format, filter, locale, () -> {
+            organisations.logExport(extension(format), query.told());
+            return startDownload(format, "actors", response);
+        });
     }
 
     private void template(SheetFormat format, Locale locale, HttpServletResponse response) throws IOException {
