@@ -269,7 +269,8 @@ class GateFactsTest extends ProjectJourney {
         ObjectNode data = new SchemaFiller(() -> "", Map.of()).fill(form);
         ObjectNode row = (ObjectNode) data.at("/deliverables/0");
         data.withArray("deliverables").insert(0, row.deepCopy().put("deliverable", "Nuevo"));
-        row.put("deliverable", "Renombrado").put("owner", "Otra persona");
+        String renamed = row.path("deliverable").asString() + " final";
+        row.put("deliverable", renamed).put("owner", "Otra persona");
         row.set("_id", form.at("/rowIds/deliverables/0"));
 
         client.post("director", task + "/complete", Map.of("data", data)).must(200);
@@ -278,7 +279,7 @@ class GateFactsTest extends ProjectJourney {
                         "SELECT deliverable || ' ' || progress FROM project_deliverable WHERE project = ?::uuid",
                         String.class,
                         id))
-                .containsExactlyInAnyOrder("Nuevo 0", "Renombrado 100");
+                .containsExactlyInAnyOrder("Nuevo 0", renamed + " 100");
         assertRecordsMatchAuditLog();
     }
 

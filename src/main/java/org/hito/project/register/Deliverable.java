@@ -5,7 +5,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiPredicate;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.apache.commons.text.similarity.LevenshteinDistance;
+import org.hito.platform.text.NameNormaliser;
 import org.jspecify.annotations.Nullable;
 import org.springframework.data.relational.core.mapping.Table;
 
@@ -25,6 +29,9 @@ public record Deliverable(
         int progress,
         @Nullable String deviation) {
 
+    private static final Pattern FILLER =
+            Pattern.compile("\\w|de|del|el|la|los|las|en|un|una|con|para|por|of|the|for|and|in|to");
+
     public enum Status {
         DONE,
         IN_PROGRESS,
@@ -37,7 +44,7 @@ public record Deliverable(
 
     /**
      * Returns a new plan with the progress that was reported under the old one. A deliverable is recognised by its name, by its
-     * former name, or else by its owner and both dates.
+     * former name, or else by its owner and both dates. A name that has nothing of the old one is another deliverable, typed over it.
      *
      * @param formerNames by the names in the new plan, as far as they are known
      */
@@ -50,8 +57,8 @@ public record Deliverable(
         for (BiPredicate<Deliverable, Deliverable> same : List.<BiPredicate<Deliverable, Deliverable>>of(
                 (a, b) -> a.hasNameOf(b) && a.hasScheduleOf(b),
                 Deliverable::hasNameOf,
-                (a, b) -> a.deliverable.equals(formerNames.get(b.deliverable)),
-                Deliverable::hasScheduleOf)) {
+                (a, b) -> a.deliverable.equals(formerNames.get(b.deliverable)) && a.hasNameLike(b),
+                (a, b) -> a.hasScheduleOf(b) && a.hasNameLike(b))) {
             for (Integer row : List.copyOf(rows)) {
                 Deliverable planned = plan.get(row);
                 unmatched.stream()
@@ -70,6 +77,19 @@ public record Deliverable(
 
     private boolean hasNameOf(Deliverable other) {
         return deliverable.strip().equalsIgnoreCase(other.deliverable.strip());
+    }
+
+    /** Whether the names share a word, allowing for a typing error or a plural. */
+    private boolean hasNameLike(Deliverable other) {
+        return words().anyMatch(word -> other.words()
+                .anyMatch(it -> it.equals(word)
+                        || (it.length() > 4
+                                && LevenshteinDistance.getDefaultInstance().apply(word, it) == 1)));
+    }
+
+    private Stream<String> words() {
+        return Stream.of(NameNormaliser.of(deliverable).split(" "))
+                .filter(it -> !FILLER.matcher(it).matches());
     }
 
     private boolean hasScheduleOf(Deliverable other) {

@@ -7,6 +7,7 @@ import java.math.BigDecimal;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.hito.platform.problem.StateConflict;
@@ -56,7 +57,7 @@ class ProjectTest {
         project.formulate(new Formulation(
                 List.of(
                         Deliverable.planned("new", "o", later, later),
-                        Deliverable.planned("renamed", "o", DAY, DAY),
+                        Deliverable.planned("d3 renamed", "o", DAY, DAY),
                         Deliverable.planned("d2", "o", DAY, later),
                         Deliverable.planned("d1", "o", DAY, DAY)),
                 List.of(),
@@ -67,9 +68,24 @@ class ProjectTest {
         assertThat(project.deliverables())
                 .containsExactly(
                         Deliverable.planned("new", "o", later, later),
-                        new Deliverable("renamed", "o", DAY, DAY, Status.DROPPED, 10, "Sin proveedor"),
+                        new Deliverable("d3 renamed", "o", DAY, DAY, Status.DROPPED, 10, "Sin proveedor"),
                         new Deliverable("d2", "o", DAY, later, Status.IN_PROGRESS, 30, null),
                         new Deliverable("d1", "o", DAY, DAY, Status.DONE, 100, null));
+    }
+
+    @Test
+    void anotherDeliverableThatIsTypedOverARowStartsAnew() {
+        List<Deliverable> before =
+                List.of(new Deliverable("Catalgo de productos", "o", DAY, DAY, Status.DONE, 100, null));
+        Deliverable other = Deliverable.planned("Rueda de negocios", "o", DAY, DAY);
+        Deliverable renamed = Deliverable.planned("Catálogo digital", "p", DAY, DAY);
+        Map<String, String> formerNames =
+                Map.of("Rueda de negocios", "Catalgo de productos", "Catálogo digital", "Catalgo de productos");
+
+        assertThat(Deliverable.replanned(before, List.of(other), formerNames)).containsExactly(other);
+        assertThat(Deliverable.replanned(before, List.of(renamed), formerNames))
+                .extracting(Deliverable::progress)
+                .containsExactly(100);
     }
 
     @Test
