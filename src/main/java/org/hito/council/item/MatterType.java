@@ -24,7 +24,7 @@ public enum MatterType {
     BASELINE_CHANGE,
     INDICATOR_CHANGE,
     CHOICE,
-    /** Any other question. Its decision changes no record. */
+    /** Any other question. Its decision changes no record. One that ratifies a disputed decision is about that round. */
     MOTION;
 
     /** The group under which lists and the API show it. */

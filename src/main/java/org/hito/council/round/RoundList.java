@@ -218,6 +218,14 @@ public class RoundList {
         return rounds.all(ids);
     }
 
+    /** Returns the body's decisions in which a member objected to a recorded vote, newest first; the caller checks access. */
+    public List<Round> withObjections(UUID body) {
+        return rounds.all(jdbc.sql("""
+                        SELECT DISTINCT r.id FROM council_objection o JOIN council_round r ON r.id = o.round
+                        JOIN council_item i ON i.id = r.item WHERE i.body = ? AND r.status = 'CLOSED'
+                        """).param(body).query(UUID.class).list());
+    }
+
     /** Returns all rounds on this round's matter, other submissions included, newest first; the caller checks access. */
     public List<Round> of(Round round) {
         return rounds.onSubjectOf(round.item());

@@ -34,6 +34,7 @@ public class AgendaBuilder {
     private final DateFormatter dateFormatter;
     private final MessageSource texts;
     private final Bodies bodies;
+    private final DisputeAgendas disputes;
 
     AgendaBuilder(
             AgendaVoteTransfers voteTransfers,
@@ -43,7 +44,8 @@ public class AgendaBuilder {
             OpenItem openItem,
             DateFormatter dateFormatter,
             MessageSource texts,
-            Bodies bodies) {
+            Bodies bodies,
+            DisputeAgendas disputes) {
         this.voteTransfers = voteTransfers;
         this.agendaProposals = agendaProposals;
         this.minutesAwaitingApproval = minutesAwaitingApproval;
@@ -52,6 +54,7 @@ public class AgendaBuilder {
         this.dateFormatter = dateFormatter;
         this.texts = texts;
         this.bodies = bodies;
+        this.disputes = disputes;
     }
 
     /** Replaces each id of minutes with that of a new matter that asks the body to approve them. */
@@ -122,8 +125,18 @@ public class AgendaBuilder {
     }
 
     private Item added(UUID body, UUID secretary, NewMatter other) {
+        UUID ratified = other.last() ? null : disputes.ratifiedBy(body, other).orElse(null);
         Question question = new Question(
-                body, MatterType.MOTION, null, null, 1, other.title(), other.text(), List.of(), List.of(), secretary);
+                body,
+                MatterType.MOTION,
+                null,
+                ratified,
+                1,
+                other.title(),
+                other.text(),
+                List.of(),
+                List.of(),
+                secretary);
         Item item = openItem.submit(other.heard() || other.onlyInSession() ? question.atSessions() : question);
         voteTransfers.changeSecrecy(item.id(), other.secret() && !other.heard());
         if (other.heard()) {

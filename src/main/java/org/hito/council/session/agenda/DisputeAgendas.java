@@ -33,9 +33,26 @@ class DisputeAgendas {
 
     /** The agenda has the id of the round. */
     Optional<NamedAgenda> find(UUID round) {
-        return rounds.all(List.of(round)).stream()
-                .findFirst()
-                .flatMap(it -> Dispute.of(it).filter(Dispute::decisive).map(dispute -> agenda(it, dispute)));
+        return rounds.all(List.of(round)).stream().findFirst().flatMap(this::agenda);
+    }
+
+    /** The round that a new matter asks to ratify. The matter has kept the title or the text that was proposed for it. */
+    Optional<UUID> ratifiedBy(UUID body, NewMatter matter) {
+        return rounds.withObjections(body).stream()
+                .flatMap(it -> agenda(it).stream())
+                .filter(it -> it.name().equals(matter.title())
+                        || matter.text()
+                                .contains(it.agenda()
+                                        .points()
+                                        .path(0)
+                                        .path("text")
+                                        .asString()))
+                .map(NamedAgenda::id)
+                .findFirst();
+    }
+
+    private Optional<NamedAgenda> agenda(Round round) {
+        return Dispute.of(round).filter(Dispute::decisive).map(it -> agenda(round, it));
     }
 
     private NamedAgenda agenda(Round round, Dispute dispute) {

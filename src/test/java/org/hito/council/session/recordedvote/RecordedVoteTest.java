@@ -15,6 +15,7 @@ import org.hito.audit.Difference;
 import org.hito.audit.RecordCheck;
 import org.hito.council.round.CouncilFixture;
 import org.hito.council.round.CouncilFixture.SubmittedMilestone;
+import org.hito.council.round.RoundAccess;
 import org.hito.council.round.lifecycle.CloseRound;
 import org.hito.council.round.recordedvote.PhonedVotes;
 import org.hito.council.rule.Vote;
@@ -38,6 +39,7 @@ import org.springframework.test.web.servlet.MockMvc;
 import org.springframework.transaction.support.TransactionTemplate;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Checks that a member learns of every vote in her name, and that her objection stays and is found. */
 @MailTest
@@ -253,6 +255,34 @@ class RecordedVoteTest {
                         + fixture.last(council).id(),
                 null);
         assertThat(read().path("outcome").asString()).isEqualTo("APPROVED");
+    }
+
+    @Test
+    void aRecusalExtendsToTheMatterThatRatifiesTheDecision(@Autowired RoundAccess access) {
+        api.call(200, member(4), "POST /api" + round() + "/recusals", Map.of("grounds", "Mi entidad se beneficia"));
+        decideByPhone(1, 2, 3);
+        object(200, 1);
+        ObjectNode data = api.get(
+                        secretary,
+                        "/api/forms/convene-session?about="
+                                + fixture.last(council).id())
+                .path("data")
+                .asObject();
+        data.put("minutes", 90).put("mode", "MIXED").put("place", "Sala 3");
+        data.withArray("others").addObject().put("title", "Sede de la feria").put("text", "Se pide decidirla");
+
+        api.call(201, secretary, "POST /api/sessions", Map.of("data", data));
+
+        List<String> recusedFrom = jdbc
+                .sql("SELECT id, title FROM council_item WHERE body = ? AND type = 'MOTION'")
+                .param(council.body())
+                .query((row, _) -> Map.entry(row.getObject("id", UUID.class), row.getString("title")))
+                .list()
+                .stream()
+                .filter(it -> access.isRecused(member(4), it.getKey()))
+                .map(Map.Entry::getValue)
+                .toList();
+        assertThat(recusedFrom).singleElement().asString().startsWith("Votos objetados en «");
     }
 
     @Test
