@@ -67,6 +67,21 @@ class DecisionProofTest {
     }
 
     @Test
+    void aCouncilsProofDoesNotListTheStepsAfterALaterCheck() throws Exception {
+        fixture.council(stage, Vote.APPROVE);
+        fixture.completeAllSteps(stage);
+        fixture.council(stage, Vote.APPROVE);
+        fixture.workUntil(stage, "submit-milestone");
+
+        assertThat(answer(fixture.chair(stage)).getStatus()).isEqualTo(409);
+        assertThat(answer(stage.director()).getStatus()).isEqualTo(200);
+
+        fixture.completeAllSteps(stage);
+
+        assertThat(answer(fixture.chair(stage)).getStatus()).isEqualTo(200);
+    }
+
+    @Test
     void verifierReportsChangedMissingAndAddedFiles() throws Exception {
         fixture.council(stage, Vote.APPROVE);
         UnpackedProof proof = UnpackedProof.of(zip(fixture.chair(stage)), folder.resolve("proof"));
