@@ -114,6 +114,13 @@ class FunderTotalsTest {
     }
 
     @Test
+    void theListSaysThatRefundsAreDeducted() {
+        money.pledge(50, "contributor", funder);
+
+        assertThat(text(director, "/statements")).contains("Lo recibido descuenta los reintegros");
+    }
+
+    @Test
     void moreFundersTakeNoMoreQueries() throws Exception {
         money.receive(money.pledge(50, "contributor", funder), 30);
         money.page("/statements");
