@@ -21,6 +21,7 @@ import org.hito.council.round.RoundList;
 import org.hito.creation.dossier.FrozenDossier;
 import org.hito.creation.dossier.FrozenDossiers;
 import org.hito.history.InitiativeHistory;
+import org.hito.initiative.Initiative;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.InitiativeAccess.Sight;
 import org.hito.initiative.InitiativeStatus;
@@ -75,7 +76,6 @@ class DecisionProofScope {
     ProofScope of(UUID id) {
         Item item = access.visible(id).item();
         permission(item).require();
-        requireWholeHistory(item);
         List<Round> itemRounds = rounds.ofItem(item.id());
         Set<String> ids = itemRounds.stream().map(it -> it.id().toString()).collect(Collectors.toSet());
         List<Minutes> relatedMinutes =
@@ -134,20 +134,20 @@ class DecisionProofScope {
                 .unless(
                         rounds.ofItem(item.id()).stream()
                                 .anyMatch(it -> it.open() || !it.secrecy().ballotsAreShown() && !access.audits(it)),
-                        () -> new StateConflict("problem.proof-too-early"));
+                        () -> new StateConflict("problem.proof-too-early"))
+                .unless(
+                        initiative != null && wouldRevealVerdict(initiatives.get(initiative)),
+                        () -> StateConflict.harmless("problem.proof-after-check"));
     }
 
     /**
      * A proof lists every entry up to its checkpoints, also those after a check, which reveal its verdict to a council. A closed
      * initiative submits nothing more, so its proofs do not wait.
      */
-    private void requireWholeHistory(Item item) {
-        UUID initiative = item.initiative();
-        if (initiative != null
-                && history.lastListed(initiative) < Long.MAX_VALUE
-                && initiatives.status(initiative) != InitiativeStatus.CLOSED) {
-            throw StateConflict.harmless("problem.proof-after-check");
-        }
+    private boolean wouldRevealVerdict(Initiative initiative) {
+        return initiativeAccess.sight(initiative) == Sight.BODY
+                && initiative.status() != InitiativeStatus.CLOSED
+                && history.lastListed(initiative.id()) < Long.MAX_VALUE;
     }
 
     private static boolean has(HistoryEntry entry, String key, Set<String> ids) {
