@@ -23,7 +23,7 @@ final class ApiReads {
     private static final List<String> READERS = List.of("auditor", "director", "admin", "secretary", "council1");
 
     /** Files, verifications and previews grow with their content. They are timed once, and have no aim. */
-    private static final Pattern LONG_WORK = Pattern.compile("\\.[a-z]+$|/(pdf|export|verification|audit/records|erasure|migration)$");
+    private static final Pattern LONG_WORK = Pattern.compile("\\.[a-z]+$|/(pdf|export|verification|audit/records|portfolio/report|erasure|migration)$");
 
     private record Read(String route, String reader, String path, double nanos) {
         String line() {
