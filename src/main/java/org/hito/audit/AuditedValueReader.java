@@ -1,5 +1,6 @@
 package org.hito.audit;
 
+import java.util.Set;
 import java.util.Collection;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -27,16 +28,12 @@ public class AuditedValueReader {
      *
      * @param kinds selects the kinds of record
      */
-    public void each(Collection<AuditStream> streams, Predicate<Comparison> kinds, Consumer<AuditedValue> each) {
+    public void each(Set<AuditStream> streams, Predicate<Comparison> kinds, Consumer<AuditedValue> each) {
         Collection<String> names = streams.stream().map(AuditStream::name).toList();
-        comparisonSources.create(kinds).forEach(it -> of(it, names).forEachValue(each));
-    }
-
-    private RecordPairs of(Comparison kind, Collection<String> streams) {
-        RecordPairs pairs = loggedRecords.of(kind, streams);
-        kind.rows().all().stream()
-                .filter(it -> streams.contains(it.stream().name()))
-                .forEach(pairs::kept);
-        return pairs;
-    }
+for (Comparison kind : comparisonSources.create(kinds)) {
+RecordPairs pairs = loggedRecords.of(kind, names);
+kind.rows().of(streams).forEach(pairs::kept);
+pairs.forEachValue(each);
+}
+}
 }

@@ -1,5 +1,6 @@
 package org.hito.audit.record;
 
+import java.util.ArrayList;
 import java.sql.ResultSet;
 import java.sql.ResultSetMetaData;
 import java.sql.SQLException;
@@ -159,15 +160,19 @@ public class AuditedRows {
         public List<Row> of(Set<AuditStream> histories) {
             UUID[] initiatives =
                     histories.stream().flatMap(it -> it.initiative().stream()).toArray(UUID[]::new);
-            if (initiatives.length < histories.size()) {
-                return QueriedRows.super.of(histories);
-            }
-            if (!hasInitiatives()) {
-                return List.of();
-            }
-            IdConditions.Operand operand = IdConditions.anyOf(initiatives);
-            return read(jdbc.sql(query + " WHERE it." + INITIATIVE + " = " + operand.sql())
-                    .param(operand.value()));
+            List<Row> rows = new ArrayList<>();
+if (initiatives.length > 0 && hasInitiatives()) {
+IdConditions.Operand operand = IdConditions.anyOf(initiatives);
+rows.addAll(read(jdbc.sql(query + " WHERE CAST(it.initiative AS uuid) = " + operand.sql()).param(operand.value())));
+}
+if (initiatives.length < histories.size()) {
+withoutInitiative().stream().filter(it -> histories.contains(it.stream())).forEach(rows::add);
+}
+return rows;
+}
+
+private List<Row> withoutInitiative() {
+return hasInitiatives() ? read(jdbc.sql(query + " WHERE it.initiative IS NULL")) : all();
         }
 
         @Override
@@ -178,17 +183,14 @@ public class AuditedRows {
         /** The ids are inlined, because a generic plan would expect only a few rows between them. */
         @Override
         public List<Row> of(Share share) {
-            if (!hasInitiatives()) {
-                return share.initiatives() ? List.of() : all();
-            }
-            return share.initiatives()
-                    ? read(jdbc.sql(query
-                            + " WHERE CAST(it.initiative AS uuid) >= '%s' AND CAST(it.initiative AS uuid) < '%s'"
-                                    .formatted(share.from(), share.until())))
-                    : read(jdbc.sql(query + " WHERE it.initiative IS NULL"));
-        }
+if (!share.initiatives()) {
+return withoutInitiative();
+}
+String between = " WHERE CAST(it.initiative AS uuid) >= '%s' AND CAST(it.initiative AS uuid) < '%s'";
+return hasInitiatives() ? read(jdbc.sql(query + between.formatted(share.from(), share.until()))) : List.of();
+}
 
-        @Override
+@Override
         public Optional<List<Row>> withIds(List<String> columns, Set<String> ids) {
             List<String> conditions = columns.stream()
                     .filter(it -> "uuid".equals(columnTypes().get(it)))
