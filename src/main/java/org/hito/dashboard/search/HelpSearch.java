@@ -1,5 +1,6 @@
 package org.hito.dashboard.search;
 
+import java.util.regex.Pattern;
 import java.nio.charset.StandardCharsets;
 import java.util.Comparator;
 import java.util.Locale;
@@ -17,6 +18,9 @@ class HelpSearch {
 
     static final String TYPE = "help";
 
+/** People ask for a job in any form of its verb: "registro", "registrar" and "registre" all begin with "registr". */
+private static final Pattern ENDING = Pattern.compile("(?<=\\p{L}{4})([aei]r|[aeo])$");
+
     private record Match(HelpTopic topic, long titleScore) {}
 
     private final HelpTopics topics;
@@ -29,7 +33,7 @@ class HelpSearch {
 
     /** Topics with the words in their title come first. Words such as "how" are ignored, so that a question finds its answer. */
     Stream<SearchHit> find(SearchTerms typed, int limit) {
-        SearchTerms terms = typed.withoutFillers();
+        SearchTerms terms = new SearchTerms(typed.withoutFillers().words().stream().map(it -> new SearchWord(ENDING.matcher(it.text()).replaceFirst(""))).toList());
         if (!terms.isSpecific()) {
             return Stream.empty();
         }
