@@ -24,7 +24,6 @@ import org.hito.history.InitiativeHistory;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.InitiativeAccess.Sight;
-import org.hito.initiative.InitiativeStatus;
 import org.hito.initiative.Initiatives;
 import org.hito.platform.Permission;
 import org.hito.platform.problem.NotAllowed;
@@ -140,14 +139,9 @@ class DecisionProofScope {
                         () -> StateConflict.harmless("problem.proof-after-check"));
     }
 
-    /**
-     * A proof lists every entry up to its checkpoints, also those after a check, which reveal its verdict to a council. A closed
-     * initiative submits nothing more, so its proofs do not wait.
-     */
+    /** A proof lists every entry up to its checkpoints, also those after a check, which reveal its verdict to a council. */
     private boolean wouldRevealVerdict(Initiative initiative) {
-        return initiativeAccess.sight(initiative) == Sight.BODY
-                && initiative.status() != InitiativeStatus.CLOSED
-                && history.lastListed(initiative.id()) < Long.MAX_VALUE;
+        return initiativeAccess.sight(initiative) == Sight.BODY && history.lastListed(initiative.id()) < Long.MAX_VALUE;
     }
 
     private static boolean has(HistoryEntry entry, String key, Set<String> ids) {

@@ -54,6 +54,13 @@ public record RestrictedDocuments(List<SubmittedMatter> items) {
                 || nextIsRecused(enteredAt, it -> it.type() == MatterType.MILESTONE);
     }
 
+    /** Whether content entered at this time belongs to a hidden milestone, and no other matter has been submitted since. */
+    public boolean coverAsNewestMilestone(Instant enteredAt) {
+        return all()
+                && items.getLast().type() == MatterType.MILESTONE
+                && nextIsRecused(enteredAt, it -> it.type() == MatterType.MILESTONE);
+    }
+
     /** Whether a question to the advisers is about a hidden subject: this phase, this project, or else the next annual plan. */
     public boolean coverConsultation(@Nullable Phase phase, @Nullable UUID project, Instant askedAt) {
         if (phase == null && project == null) {

@@ -14,6 +14,7 @@ import org.hito.council.round.CouncilFixture.SubmittedMilestone;
 import org.hito.council.rule.Vote;
 import org.hito.creation.phase.CreationFixture;
 import org.hito.creation.phase.CreationFixture.Stage;
+import org.hito.initiative.InitiativeStatus;
 import org.hito.testing.As;
 import org.hito.testing.AtDepth;
 import org.hito.testing.CouncilCommands;
@@ -79,6 +80,17 @@ class DecisionProofTest {
         fixture.completeAllSteps(stage);
 
         assertThat(answer(fixture.chair(stage)).getStatus()).isEqualTo(200);
+    }
+
+    @Test
+    void closingAnInitiativeDoesNotReleaseTheStepsAfterItsLastCheck() throws Exception {
+        fixture.council(stage, Vote.APPROVE);
+        fixture.workUntil(stage, "submit-milestone");
+
+        councils.status(stage.initiative(), InitiativeStatus.CLOSED);
+
+        assertThat(answer(fixture.chair(stage)).getStatus()).isEqualTo(409);
+        assertThat(answer(stage.director()).getStatus()).isEqualTo(200);
     }
 
     @Test

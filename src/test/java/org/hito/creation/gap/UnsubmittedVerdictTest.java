@@ -89,6 +89,26 @@ class UnsubmittedVerdictTest {
     }
 
     @Test
+    void aRecusedMemberCannotCountTheEntriesBeforeTheSubmission() {
+        Stage stage = checked("LOW");
+        creation.completeAllSteps(stage);
+
+        api.call(
+                200,
+                creation.chair(stage),
+                "POST /api/rounds/" + creation.openRound(stage).id() + "/recusals",
+                Map.of("grounds", "Mi entidad se beneficia"));
+
+        List<JsonNode> entries = entries(stage);
+        assertThat(entries.stream().map(it -> it.path("event").asString()))
+                .endsWith("initiative.check-completed")
+                .containsOnlyOnce("initiative.check-completed");
+        String next = "GET /api" + home(stage) + "/history/"
+                + (entries.getLast().path("seq").asLong() + 1);
+        assertThat(api.status(creation.chair(stage), next, null)).isEqualTo(404);
+    }
+
+    @Test
     void theJustificationAppearsWithEachSubmission() {
         Stage stage = checked("LOW");
         UUID chair = creation.chair(stage);
