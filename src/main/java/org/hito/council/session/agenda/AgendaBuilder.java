@@ -34,7 +34,6 @@ public class AgendaBuilder {
     private final DateFormatter dateFormatter;
     private final MessageSource texts;
     private final Bodies bodies;
-    private final DisputeAgendas disputes;
 
     AgendaBuilder(
             AgendaVoteTransfers voteTransfers,
@@ -44,8 +43,7 @@ public class AgendaBuilder {
             OpenItem openItem,
             DateFormatter dateFormatter,
             MessageSource texts,
-            Bodies bodies,
-            DisputeAgendas disputes) {
+            Bodies bodies) {
         this.voteTransfers = voteTransfers;
         this.agendaProposals = agendaProposals;
         this.minutesAwaitingApproval = minutesAwaitingApproval;
@@ -54,7 +52,6 @@ public class AgendaBuilder {
         this.dateFormatter = dateFormatter;
         this.texts = texts;
         this.bodies = bodies;
-        this.disputes = disputes;
     }
 
     /** Replaces each id of minutes with that of a new matter that asks the body to approve them. */
@@ -125,12 +122,11 @@ public class AgendaBuilder {
     }
 
     private Item added(UUID body, UUID secretary, NewMatter other) {
-        UUID ratified = other.last() ? null : disputes.ratifiedBy(body, other).orElse(null);
         Question question = new Question(
                 body,
                 MatterType.MOTION,
                 null,
-                ratified,
+                other.ratifies(),
                 1,
                 other.title(),
                 other.text(),

@@ -9,6 +9,7 @@ import org.hito.council.round.Round;
 import org.hito.council.round.RoundList;
 import org.hito.council.session.agenda.DefaultAgendas.AgendaTemplate;
 import org.hito.council.session.agenda.NamedAgendas.NamedAgenda;
+import org.hito.form.FormOption;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
@@ -17,7 +18,7 @@ import tools.jackson.databind.node.JsonNodeFactory;
 
 /** Proposes the strategic matter that brings a decision back to its council, because it depends on disputed votes. */
 @Component
-class DisputeAgendas {
+public class DisputeAgendas {
 
     private static final int TITLE = 150;
 
@@ -36,19 +37,13 @@ class DisputeAgendas {
         return rounds.all(List.of(round)).stream().findFirst().flatMap(this::agenda);
     }
 
-    /** The round that a new matter asks to ratify. The matter has kept the title or the text that was proposed for it. */
-    Optional<UUID> ratifiedBy(UUID body, NewMatter matter) {
+    /** The body's disputed decisions that a new matter can ratify, by the id of their round; the caller checks access. */
+    public List<FormOption> options(UUID body) {
         return rounds.withObjections(body).stream()
-                .flatMap(it -> agenda(it).stream())
-                .filter(it -> it.name().equals(matter.title())
-                        || matter.text()
-                                .contains(it.agenda()
-                                        .points()
-                                        .path(0)
-                                        .path("text")
-                                        .asString()))
-                .map(NamedAgenda::id)
-                .findFirst();
+                .filter(it -> agenda(it).isPresent())
+                .map(it ->
+                        new FormOption(it.id().toString(), titles.say(it.item().title())))
+                .toList();
     }
 
     private Optional<NamedAgenda> agenda(Round round) {
@@ -61,7 +56,10 @@ class DisputeAgendas {
                 "council.dispute.matter.title", matter.length() > TITLE ? matter.substring(0, TITLE) + "…" : matter);
         String why = dispute.sentence().in(texts, LocaleContextHolder.getLocale());
         ArrayNode points = JsonNodeFactory.instance.arrayNode();
-        points.addObject().put("title", title).put("text", message("council.dispute.matter.text", matter, why));
+        points.addObject()
+                .put("ratifies", round.id().toString())
+                .put("title", title)
+                .put("text", message("council.dispute.matter.text", matter, why));
         return new NamedAgenda(round.id(), round.item().body(), title, new AgendaTemplate(points, false));
     }
 

@@ -1,5 +1,6 @@
 package org.hito.council.session.agenda;
 
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -12,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param presenter who presents it, or null
  * @param minutes its planned duration, or null
  * @param secret the ballots are secret
+ * @param ratifies the round of the disputed decision that it ratifies, or null
  */
 public record NewMatter(
         String title,
@@ -22,7 +24,8 @@ public record NewMatter(
         boolean last,
         @Nullable String presenter,
         @Nullable Integer minutes,
-        boolean secret) {
+        boolean secret,
+        @Nullable UUID ratifies) {
 
     /** With an open vote, or none. */
     public NewMatter(
@@ -34,7 +37,7 @@ public record NewMatter(
             boolean last,
             @Nullable String presenter,
             @Nullable Integer minutes) {
-        this(title, text, onlyInSession, heard, before, last, presenter, minutes, false);
+        this(title, text, onlyInSession, heard, before, last, presenter, minutes, false, null);
     }
 
     public NewMatter(String title, String text, boolean onlyInSession) {
@@ -46,6 +49,6 @@ public record NewMatter(
     }
 
     public NewMatter withoutVote() {
-        return new NewMatter(title, text, true, true, before, last, presenter, minutes, false);
+        return new NewMatter(title, text, true, true, before, last, presenter, minutes, false, ratifies);
     }
 }

@@ -23,6 +23,7 @@ import org.hito.council.session.SessionId;
 import org.hito.council.session.SessionType;
 import org.hito.council.session.agenda.DefaultAgendas;
 import org.hito.council.session.agenda.DefaultAgendas.AgendaTemplate;
+import org.hito.council.session.agenda.DisputeAgendas;
 import org.hito.council.session.agenda.MinutesAwaitingApproval;
 import org.hito.council.session.agenda.NamedAgendas;
 import org.hito.council.session.agenda.NamedAgendas.NamedAgenda;
@@ -90,6 +91,7 @@ public class ConveneSessionCommand
     private final MessageSource texts;
     private final JsonMapper json;
     private final ConveneWarnings warnings;
+    private final DisputeAgendas disputes;
 
     ConveneSessionCommand(
             ConveneSession convene,
@@ -105,7 +107,8 @@ public class ConveneSessionCommand
             CommunityCalendar calendar,
             MessageSource texts,
             JsonMapper json,
-            ConveneWarnings warnings) {
+            ConveneWarnings warnings,
+            DisputeAgendas disputes) {
         this.convene = convene;
         this.access = access;
         this.noticePeriod = noticePeriod;
@@ -120,6 +123,7 @@ public class ConveneSessionCommand
         this.texts = texts;
         this.json = json;
         this.warnings = warnings;
+        this.disputes = disputes;
     }
 
     /** The id is that of a body, or of one of its saved agendas. */
@@ -187,6 +191,8 @@ public class ConveneSessionCommand
                                         minutes.stream().map(ConveneSessionCommand::first),
                                         matters.options(waiting).stream())
                                 .toList(),
+                        "disputes",
+                        disputes.options(body.id()),
                         "secretaries",
                         secretaries.stream()
                                 .map(it -> new FormOption(it.username(), it.displayName()))
@@ -198,7 +204,12 @@ public class ConveneSessionCommand
 
     @Override
     public TaskForms.PreparedForm adjust(TaskForms.PreparedForm form, Convenable convenable) {
-        return matters.oldestOnly(form, "items");
+        boolean undisputed = form.schema()
+                .field("others.ratifies")
+                .filter(it -> it.options().isEmpty())
+                .isPresent();
+        return matters.oldestOnly(
+                undisputed ? form.withSchema(form.schema().without("others.ratifies")) : form, "items");
     }
 
     /** The subjects that the method gives to an advisory council. */
@@ -309,7 +320,9 @@ public class ConveneSessionCommand
     }
 
     private static AgendaTemplate agenda(FormInput input, ConveneSessionForm form) {
-        return new AgendaTemplate(input.data().withArray("others"), Boolean.TRUE.equals(form.anyOther()));
+        ArrayNode points = input.data().withArray("others").deepCopy();
+        points.forEach(it -> it.asObject().remove("ratifies"));
+        return new AgendaTemplate(points, Boolean.TRUE.equals(form.anyOther()));
     }
 
     /** Clients may send reasons for short notice even if the notice is long enough. These are ignored. */
@@ -333,7 +346,8 @@ public class ConveneSessionCommand
                 false,
                 nonBlank(row.presenter()).orElse(null),
                 row.minutes(),
-                Boolean.TRUE.equals(row.secret()));
+                Boolean.TRUE.equals(row.secret()),
+                row.ratifies());
     }
 
     private static Optional<String> nonBlank(@Nullable String typed) {

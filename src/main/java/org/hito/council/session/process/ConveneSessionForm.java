@@ -2,6 +2,7 @@ package org.hito.council.session.process;
 
 import java.time.LocalDate;
 import java.util.List;
+import java.util.UUID;
 import org.hito.council.session.SessionMode;
 import org.hito.council.session.SessionType;
 import org.jspecify.annotations.Nullable;
@@ -37,6 +38,7 @@ record ConveneSessionForm(
      * A new agenda item.
      *
      * @param text optional for an information-only item
+     * @param ratifies the round of a disputed decision
      * @param onlyInSession never voted on in writing, such as an election
      * @param heard it is for information only, without a vote
      * @param secret the ballots are secret
@@ -45,6 +47,7 @@ record ConveneSessionForm(
     public record Other(
             String title,
             @Nullable String text,
+            @Nullable UUID ratifies,
             @Nullable Boolean onlyInSession,
             @Nullable Boolean heard,
             @Nullable Boolean secret,

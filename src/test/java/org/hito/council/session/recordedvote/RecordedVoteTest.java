@@ -258,7 +258,7 @@ class RecordedVoteTest {
     }
 
     @Test
-    void aRecusalExtendsToTheMatterThatRatifiesTheDecision(@Autowired RoundAccess access) {
+    void aRecusalExtendsToTheMatterThatRatifiesTheDecisionInOtherWords(@Autowired RoundAccess access) {
         api.call(200, member(4), "POST /api" + round() + "/recusals", Map.of("grounds", "Mi entidad se beneficia"));
         decideByPhone(1, 2, 3);
         object(200, 1);
@@ -269,6 +269,11 @@ class RecordedVoteTest {
                 .path("data")
                 .asObject();
         data.put("minutes", 90).put("mode", "MIXED").put("place", "Sala 3");
+        data.withArray("others")
+                .get(0)
+                .asObject()
+                .put("title", "Confirmar lo decidido")
+                .put("text", "Se pide confirmarlo");
         data.withArray("others").addObject().put("title", "Sede de la feria").put("text", "Se pide decidirla");
 
         api.call(201, secretary, "POST /api/sessions", Map.of("data", data));
@@ -282,7 +287,7 @@ class RecordedVoteTest {
                 .filter(it -> access.isRecused(member(4), it.getKey()))
                 .map(Map.Entry::getValue)
                 .toList();
-        assertThat(recusedFrom).singleElement().asString().startsWith("Votos objetados en «");
+        assertThat(recusedFrom).containsExactly("Confirmar lo decidido");
     }
 
     @Test
