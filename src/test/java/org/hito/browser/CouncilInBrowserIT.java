@@ -128,8 +128,7 @@ class CouncilInBrowserIT {
 
     private void recuse(String username, String round) {
         try (Visitor member = Visitor.withSession(port, Screen.PLAIN, as.session(username))) {
-            member.open("/rounds/" + round);
-            member.press("details.act:has(form[action$='/recusals']) summary");
+            member.open("/rounds/" + round + "#recuse");
             member.page.fill("#recuse-grounds", "Mi entidad se beneficia de este asunto.");
             member.press("form[action$='/recusals'] button");
             member.press("#confirmation button");
