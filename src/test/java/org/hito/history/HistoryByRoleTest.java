@@ -98,6 +98,8 @@ class HistoryByRoleTest {
                 recused,
                 post("/api/rounds/" + fixture.openRound(stage).id() + "/recusals"),
                 "{\"grounds\":\"Es mi empresa\"}");
+        assertThat(history(stage, recused)).doesNotContain(TYPED, "council.recusal-declared");
+        submitAProject(stage);
         assertThat(history(stage, recused)).doesNotContain(TYPED).contains("council.recusal-declared");
         assertThat(history(stage, members.get(1))).contains(TYPED);
         assertThat(page(200, recused, "/initiatives/" + stage.initiative() + "/history.csv"))
@@ -185,9 +187,25 @@ class HistoryByRoleTest {
         }
         fixture.council(stage, Vote.RETURN);
         assertThat(history(stage, members.get(0))).contains("Motivo reservado");
+        submitAProject(stage);
         assertThat(history(stage, members.get(2)))
                 .contains("council.ballot-cast")
                 .doesNotContain("Motivo reservado");
+    }
+
+    /** Until another matter is submitted, a recused member's history ends at the milestone's check. */
+    private void submitAProject(Stage stage) {
+        UUID body = fixture.initiative(stage).body();
+        council.project(
+                new CouncilFixture.SubmittedMilestone(
+                        UUID.randomUUID(),
+                        body,
+                        stage.initiative(),
+                        stage.director(),
+                        stage.director(),
+                        List.of(),
+                        List.of()),
+                "Feria");
     }
 
     @Test

@@ -85,6 +85,8 @@ class DecisionProofTest {
     @Test
     void closingAnInitiativeDoesNotReleaseTheStepsAfterItsLastCheck() throws Exception {
         fixture.council(stage, Vote.APPROVE);
+        fixture.completeAllSteps(stage);
+        fixture.council(stage, Vote.APPROVE);
         fixture.workUntil(stage, "submit-milestone");
 
         councils.status(stage.initiative(), InitiativeStatus.CLOSED);
