@@ -192,6 +192,7 @@ public final class HitoCommandLine implements Callable<Integer> {
 
     @Command(name = "restore", description = "Restore a backup and verify it. Stop the server first.")
     int restore(@Parameters(paramLabel = "FILE", description = "The backup, a zip file.") Path file) {
+        out.println("Restoring and verifying the backup. This can take several minutes; do not start Hito meanwhile.");
         return report(BackupCommands.with(settings).restore(file, replace, live), RESTORED_WITH_PROBLEMS);
     }
 

@@ -48,8 +48,8 @@ class GroupInBrowserIT {
             adviser.open("/projects").assertNoPageProblems();
             adviser.press("a[href='" + group + "']").assertNoPageProblems();
             adviser.press("a[href$='/projects/propose']").assertNoPageProblems();
-adviser.page.fill("input[name=amount]", "90.000.000");
-adviser.press("form:has(input[name=amount]) button").assertNoPageProblems();
+            adviser.page.fill("input[name=amount]", "90.000.000");
+            adviser.press("form:has(input[name=amount]) button").assertNoPageProblems();
             adviser.page.fill("input[name=name]", "Retorno de estibas");
             adviser.page.evaluate("document.querySelector('.hf-steps li:last-child a').click()");
             Answers.submit(adviser, SEND);
@@ -88,7 +88,8 @@ adviser.press("form:has(input[name=amount]) button").assertNoPageProblems();
                                     project.substring(10)))
                     .assertNoPageProblems();
             adviser.open(group).assertNoPageProblems();
-            assertThat(adviser.page.locator("a[href$='/projects/propose']").count()).isZero();
+            assertThat(adviser.page.locator("a[href$='/projects/propose']").count())
+                    .isZero();
         }
     }
 

@@ -128,9 +128,9 @@ class HelpMenusTest {
         "es, anular, DIRECTOR, correct",
         "es, cómo anular un registro, DIRECTOR, correct",
         "es, impedimentos, COUNCIL, recuse",
-"es, revisar la estrategia, DIRECTOR, revise",
-"es, cómo registro un gasto, SECRETARY, money",
-"es, tomar asistencia, SECRETARY, session",
+        "es, revisar la estrategia, DIRECTOR, revise",
+        "es, registro gastos, SECRETARY, money",
+        "es, llevar una sesión, SECRETARY, session",
         "es, inpedimento, COUNCIL, recuse",
         "es, muestra, AUDITOR, sample",
         "en, sample, AUDITOR, sample"

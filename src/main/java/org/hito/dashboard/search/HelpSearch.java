@@ -1,10 +1,10 @@
 package org.hito.dashboard.search;
 
-import java.util.regex.Pattern;
 import java.nio.charset.StandardCharsets;
 import java.util.Comparator;
 import java.util.Locale;
 import java.util.UUID;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.hito.dashboard.help.HelpTopic;
 import org.hito.dashboard.help.HelpTopics;
@@ -18,8 +18,8 @@ class HelpSearch {
 
     static final String TYPE = "help";
 
-/** People ask for a job in any form of its verb: "registro", "registrar" and "registre" all begin with "registr". */
-private static final Pattern ENDING = Pattern.compile("(?<=\\p{L}{4})([aei]r|[aeo])$");
+    /** People ask for a job in any form of its verb: "registro", "registrar" and "registre" all begin with "registr". */
+    private static final Pattern ENDING = Pattern.compile("(?<=\\p{L}{4})([aei]r|[aeo])$");
 
     private record Match(HelpTopic topic, long titleScore) {}
 
@@ -33,7 +33,9 @@ private static final Pattern ENDING = Pattern.compile("(?<=\\p{L}{4})([aei]r|[ae
 
     /** Topics with the words in their title come first. Words such as "how" are ignored, so that a question finds its answer. */
     Stream<SearchHit> find(SearchTerms typed, int limit) {
-        SearchTerms terms = new SearchTerms(typed.withoutFillers().words().stream().map(it -> new SearchWord(ENDING.matcher(it.text()).replaceFirst(""))).toList());
+        SearchTerms terms = new SearchTerms(typed.withoutFillers().words().stream()
+                .map(it -> new SearchWord(ENDING.matcher(it.text()).replaceFirst("")))
+                .toList());
         if (!terms.isSpecific()) {
             return Stream.empty();
         }

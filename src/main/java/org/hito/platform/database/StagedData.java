@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
+import org.hito.platform.startup.StartupRefused;
 import org.springframework.util.FileSystemUtils;
 
 /**
@@ -41,9 +42,16 @@ final class StagedData {
         resume();
     }
 
+    /** For an external database. A restore writes to it directly, so an interrupted one may have left it unverified. */
     static void resumeIn(Path root) {
+        StagedData staged = new StagedData(root.toAbsolutePath().normalize());
+        if (Files.exists(staged.next) && !Files.exists(staged.complete)) {
+            throw new StartupRefused(
+                    "A restore has not finished. If it was interrupted, restore again into an empty database. To go on with the earlier database instead, delete %s."
+                            .formatted(staged.next));
+        }
         try {
-            new StagedData(root.toAbsolutePath().normalize()).resume();
+            staged.resume();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
