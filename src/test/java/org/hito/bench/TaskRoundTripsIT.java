@@ -104,9 +104,9 @@ class TaskRoundTripsIT {
     }
 
     /** The current counts. If you raise one, explain why in the commit and update src/docs/reference/measures.md. */
-    private static final int COMPLETE = 24;
+    private static final int COMPLETE = 23;
 
-    private static final int BALLOT = 31;
+    private static final int BALLOT = 30;
 
     private List<String> trips(UUID initiative, ObjectNode data) {
         TaskView task = tasks.page(initiative, MyTasks.Scope.BOTH, null, 25).items().stream()

@@ -1,8 +1,13 @@
 package org.hito.firms.event;
 
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.hito.firms.event.GuestTable.Attendance;
 import org.hito.form.RowIds;
 import org.hito.platform.text.NameNormaliser;
 import org.hito.workflow.prefill.RecordSource;
@@ -18,11 +23,9 @@ import tools.jackson.databind.node.ObjectNode;
 @Component
 class AttendanceAnswers implements RecordSource {
 
-    private final FirmEventTable table;
     private final GuestTable guests;
 
-    AttendanceAnswers(FirmEventTable table, GuestTable guests) {
-        this.table = table;
+    AttendanceAnswers(GuestTable guests) {
         this.guests = guests;
     }
 
@@ -33,30 +36,27 @@ class AttendanceAnswers implements RecordSource {
 
     @Override
     public ObjectNode answers(UUID initiative) {
-        List<GuestTable.Visit> visits = guests.ofInitiative(initiative).stream()
+        List<Attendance> present = guests.ofInitiative(initiative).stream()
                 .filter(it -> it.guest().wasThere())
-                .sorted(Comparator.comparing(
-                        it -> NameNormaliser.of(it.guest().firm().name())))
                 .toList();
         ObjectNode answers = JsonNodeFactory.instance.objectNode();
         ArrayNode held = answers.putArray("held");
         ArrayNode attendees = answers.putArray("attendees");
-        for (FirmEvent it : table.of(initiative).reversed()) {
-            List<String> present = visits.stream()
-                    .filter(visit -> visit.encounter().equals(it.id()))
-                    .map(visit -> visit.guest().firm().name())
-                    .toList();
-            if (!present.isEmpty()) {
-                held.addObject()
-                        .put(RowIds.KEY, RowIds.from(it.id().toString()))
-                        .put("name", it.name())
-                        .put("kind", it.forBusiness() ? "EVENT" : "WORKSHOP")
-                        .put("day", it.firstDay().toString())
-                        .put("place", it.place())
-                        .put("firms", String.join("\n", present));
-            }
+        Map<UUID, List<Attendance>> byEvent = present.stream()
+                .collect(Collectors.groupingBy(Attendance::encounter, LinkedHashMap::new, Collectors.toList()));
+        for (List<Attendance> ofEvent : byEvent.values()) {
+            Attendance event = ofEvent.getFirst();
+            held.addObject()
+                    .put(RowIds.KEY, RowIds.from(event.encounter().toString()))
+                    .put("name", event.name())
+                    .put("kind", event.kind().forBusiness() ? "EVENT" : "WORKSHOP")
+                    .put("day", event.day().toString())
+                    .put("place", event.place())
+                    .put(
+                            "firms",
+                            byName(ofEvent).map(it -> it.guest().firm().name()).collect(Collectors.joining("\n")));
         }
-        visits.stream()
+        byName(present)
                 .map(it -> it.guest().firm())
                 .distinct()
                 .forEach(firm -> attendees
@@ -64,5 +64,11 @@ class AttendanceAnswers implements RecordSource {
                         .put(RowIds.KEY, RowIds.from(firm.id().toString()))
                         .put("name", firm.name()));
         return answers;
+    }
+
+    private static Stream<Attendance> byName(List<Attendance> present) {
+        return present.stream()
+                .sorted(Comparator.comparing(
+                        it -> NameNormaliser.of(it.guest().firm().name())));
     }
 }

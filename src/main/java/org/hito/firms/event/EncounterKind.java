@@ -7,5 +7,9 @@ public enum EncounterKind {
     FAIR,
     VISIT,
     /** It has no business meetings, contacts or sales, and runs no process. */
-    WORKSHOP
+    WORKSHOP;
+
+    boolean forBusiness() {
+        return this != WORKSHOP;
+    }
 }

@@ -40,7 +40,7 @@ public record FirmEvent(
 
     /** Whether it can have business meetings, agreed contacts and sales. */
     public boolean forBusiness() {
-        return kind != EncounterKind.WORKSHOP;
+        return kind.forBusiness();
     }
 
     /** Whether it runs, or ran, through its process. A workshop does not, nor does an event that was recorded afterwards. */

@@ -1,5 +1,7 @@
 package org.hito.firms.event;
 
+import java.sql.ResultSet;
+import java.sql.SQLException;
 import java.sql.Timestamp;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -50,17 +52,6 @@ class GuestTable {
 
     private record Of(UUID encounter) {}
 
-    /** @param encounter the event that the firm attended or was invited to */
-    record Visit(UUID encounter, Guest guest) {}
-
-    /** Returns the guests of all firm events of an initiative. */
-    List<Visit> ofInitiative(UUID initiative) {
-        return jdbc.sql(SELECT + " JOIN encounter e ON e.id = g.encounter WHERE e.initiative = ?" + ORDER)
-                .param(initiative)
-                .query((row, n) -> new Visit(row.getObject("encounter", UUID.class), ROW.mapRow(row, n)))
-                .list();
-    }
-
     /** An event, and how one firm took part in it. */
     record Attendance(
             UUID encounter,
@@ -71,24 +62,41 @@ class GuestTable {
             LocalDate day,
             Guest guest) {}
 
+    /** The guests of all firm events of an initiative, those of the oldest event first. */
+    List<Attendance> ofInitiative(UUID initiative) {
+        return jdbc.sql(withEvents("JOIN encounter own ON own.id = g.encounter WHERE own.initiative = ?")
+                        + "ORDER BY e.first_day, e.at, e.id DESC, it.firm_id")
+                .param(initiative)
+                .query(GuestTable::attendance)
+                .list();
+    }
+
     /** The events that a firm attended or was invited to, unless they were called off. */
     List<Attendance> ofFirm(UUID firm) {
-        String sql = """
-                SELECT it.*, e.initiative, e.kind, e.name, e.place, e.first_day
-                FROM (%s WHERE g.%s %s) it JOIN encounter e ON e.id = it.encounter WHERE e.status <> :off
-                """.formatted(SELECT, FIRM, ORDER);
-        return jdbc.sql(sql)
+        return jdbc.sql(withEvents("WHERE g." + FIRM) + "WHERE e.status <> :off")
                 .param("firm", firm)
                 .param("off", FirmEventStatus.CALLED_OFF.name())
-                .query((row, n) -> new Attendance(
-                        row.getObject("encounter", UUID.class),
-                        row.getObject("initiative", UUID.class),
-                        EncounterKind.valueOf(row.getString("kind")),
-                        row.getString("name"),
-                        row.getString("place"),
-                        row.getObject("first_day", LocalDate.class),
-                        ROW.mapRow(row, n)))
+                .query(GuestTable::attendance)
                 .list();
+    }
+
+    /** @param chosen the clauses that choose among {@code encounter_guest g} */
+    private static String withEvents(String chosen) {
+        return """
+                SELECT it.*, e.initiative, e.kind, e.name, e.place, e.first_day
+                FROM (%s %s %s) it JOIN encounter e ON e.id = it.encounter
+                """.formatted(SELECT, chosen, ORDER);
+    }
+
+    private static Attendance attendance(ResultSet row, int number) throws SQLException {
+        return new Attendance(
+                row.getObject("encounter", UUID.class),
+                row.getObject("initiative", UUID.class),
+                EncounterKind.valueOf(row.getString("kind")),
+                row.getString("name"),
+                row.getString("place"),
+                row.getObject("first_day", LocalDate.class),
+                ROW.mapRow(row, number));
     }
 
     Optional<Guest> find(UUID firmEventId, UUID firm) {

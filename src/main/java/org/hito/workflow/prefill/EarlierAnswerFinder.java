@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.hito.form.CarriedList;
 import org.hito.form.FieldType;
@@ -34,19 +35,20 @@ public class EarlierAnswerFinder {
      *
      * @param data the answers; carried rows have the ids of their sources
      * @param rows the initial values of each new row, by field path
-     * @param told the same values with the form that they come from, by path
+     * @param told the same values and the offered files, with the form that they come from, by path. Finding the files costs
+     *     a query, and only a page shows them
      * @param sources what the answers follow from now on
      */
     public record Known(
             ObjectNode data,
             Map<String, JsonNode> rows,
-            Map<String, FormView.PrefilledAnswer> told,
+            Supplier<Map<String, FormView.PrefilledAnswer>> told,
             FormSources sources) {
 
         public static final Known NOTHING = only(FormSources.NONE);
 
         private static Known only(FormSources sources) {
-            return new Known(JsonNodeFactory.instance.objectNode(), Map.of(), Map.of(), sources);
+            return new Known(JsonNodeFactory.instance.objectNode(), Map.of(), Map::of, sources);
         }
 
         /**
@@ -99,10 +101,11 @@ public class EarlierAnswerFinder {
 
         private final EarlierAnswers.Reader reader;
         private final Known known =
-                new Known(json.createObjectNode(), new LinkedHashMap<>(), new HashMap<>(), FormSources.NONE);
+                new Known(json.createObjectNode(), new LinkedHashMap<>(), Map::of, FormSources.NONE);
         private final Map<String, FormSources.Rows> lists = new HashMap<>();
         private final List<String> prefilled = new ArrayList<>();
-        private final Map<String, FormView.PrefilledAnswer> offered = new HashMap<>();
+        private final Map<String, FormView.PrefilledAnswer> taken = new HashMap<>();
+        private final List<FormField> offeringFiles = new ArrayList<>();
 
         /** The lists that are taken as they are, because the user can correct them. */
         private final ObjectNode carried = json.createObjectNode();
@@ -117,14 +120,11 @@ public class EarlierAnswerFinder {
             ObjectNode plain = RowIds.removedFrom(known.data());
             ObjectNode fitting = FormDataValidator.check(schema, plain, plain, FormDataValidator.Mode.DRAFT)
                     .data();
-            known.told()
-                    .keySet()
-                    .removeIf(it -> !fitting.has(it) && !known.rows().containsKey(it));
-            known.told().putAll(offered);
+            taken.keySet().removeIf(it -> !fitting.has(it) && !known.rows().containsKey(it));
             Map<String, JsonNode> values = new HashMap<>();
             prefilled.forEach(it -> values.put(it, fitting.has(it) ? fitting.get(it) : fitting.nullNode()));
             FormSources submitted = new FormSources(lists, values, SourceValues.UNKNOWN, reader::title).justTaken();
-            return new Known(fitting.setAll(carried), known.rows(), known.told(), submitted);
+            return new Known(fitting.setAll(carried), known.rows(), this::takenAndOffered, submitted);
         }
 
         FormSources withDrafts(FormSources submitted, boolean asDrafted) {
@@ -147,7 +147,7 @@ public class EarlierAnswerFinder {
                         prefilled.add(field.key());
                     }
                 } else if (field.type() == FieldType.FILES && field.properties().containsKey(FormField.OFFERS)) {
-                    offer(field, field.properties().getOrDefault(FormField.OFFERS, ""));
+                    offeringFiles.add(field);
                 } else {
                     among(field.children(), inRows || field.type() == FieldType.LIST);
                 }
@@ -173,7 +173,7 @@ public class EarlierAnswerFinder {
             if (answer.isMissingNode() || answer.isContainer() && answer.isEmpty()) {
                 return;
             }
-            known.told().put(field.path(), new FormView.PrefilledAnswer(answer, () -> reader.title(from)));
+            taken.put(field.path(), new FormView.PrefilledAnswer(answer, () -> reader.title(from)));
             if (inRows) {
                 known.rows().put(field.path(), answer);
             } else {
@@ -182,11 +182,16 @@ public class EarlierAnswerFinder {
         }
 
         /** Files are not preselected, because only the user can say whether they fit. */
-        private void offer(FormField field, String from) {
-            JsonNode files = reader.first(from);
-            if (!files.isEmpty()) {
-                offered.put(field.path(), new FormView.PrefilledAnswer(files, () -> reader.title(from)));
+        private Map<String, FormView.PrefilledAnswer> takenAndOffered() {
+            Map<String, FormView.PrefilledAnswer> all = new HashMap<>(taken);
+            for (FormField field : offeringFiles) {
+                String from = field.properties().getOrDefault(FormField.OFFERS, "");
+                JsonNode files = reader.first(from);
+                if (!files.isEmpty()) {
+                    all.put(field.path(), new FormView.PrefilledAnswer(files, () -> reader.title(from)));
+                }
             }
+            return all;
         }
     }
 }

@@ -140,7 +140,8 @@ public class TaskBrowserForm {
 
     /** Returns the answers from earlier forms, with their documents. */
     private Map<String, FormView.PrefilledAnswer> earlierAnswers(PreparedForm preparedForm, @Nullable UUID initiative) {
-        Map<String, FormView.PrefilledAnswer> prefilled = new HashMap<>(preparedForm.known());
+        Map<String, FormView.PrefilledAnswer> prefilled =
+                new HashMap<>(preparedForm.known().get());
         prefilled.replaceAll((path, prefilledAnswer) -> preparedForm
                 .schema()
                 .field(path)

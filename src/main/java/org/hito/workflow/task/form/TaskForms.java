@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.hito.form.FormDataValidator;
 import org.hito.form.FormOption;
@@ -54,7 +55,7 @@ public class TaskForms {
      * @param initial the initial data; read-only fields take their value from here
      * @param data the draft as it was typed if there is one, else {@code initial}
      * @param topic the topic of a start form
-     * @param known answers from other forms, by field path
+     * @param known answers from other forms, by field path; only a page reads them
      * @param rowIds those of the initial rows
      * @param sources what its answers are carried from, with the values that belong to the initial data
      */
@@ -64,7 +65,7 @@ public class TaskForms {
             ObjectNode initial,
             ObjectNode data,
             StartFormSubject topic,
-            Map<String, FormView.PrefilledAnswer> known,
+            Supplier<Map<String, FormView.PrefilledAnswer>> known,
             ListIds rowIds,
             FormSources sources) {
 
