@@ -7,7 +7,7 @@ import org.hito.audit.record.SearchScope;
 import org.hito.initiative.document.ReadDocument;
 import org.springframework.stereotype.Component;
 
-/** Keeps those files among search results that the current user may open. SQL cannot decide that, so it returns all candidates. */
+/** Keeps those files among search results that the current user may open. SQL cannot decide that, so it returns candidates. */
 @Component
 class FileSearchFilter {
 
@@ -24,6 +24,10 @@ class FileSearchFilter {
                 scope,
                 "it.initiative",
                 "NOT EXISTS (SELECT 1 FROM search_entry e WHERE e.source = 'file' AND e.record = it.id AND e.part = 0)");
+    }
+
+    static long count(List<SearchHit> hits) {
+        return hits.stream().filter(it -> it.type().equals(TYPE)).count();
     }
 
     /** Checks files in order until it has this many. */

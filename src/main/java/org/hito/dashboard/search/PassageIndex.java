@@ -234,7 +234,7 @@ public class PassageIndex {
                 .list();
         Map<String, Set<Integer>> words = change.version() == null
                 ? Map.of()
-                : words(inSpanish(() -> passages.apply(ref).toList()));
+                : words(change.source(), inSpanish(() -> passages.apply(ref).toList()));
         if (change.version() != null) {
             jdbc.sql(WRITE)
                     .param("source", change.source().name())
@@ -269,7 +269,7 @@ public class PassageIndex {
         }
     }
 
-    private static Map<String, Set<Integer>> words(List<Passage> passages) {
+    private static Map<String, Set<Integer>> words(PassageSource source, List<Passage> passages) {
         Map<String, Set<Integer>> words = new HashMap<>();
         for (int i = 0; i < passages.size(); i++) {
             int position = i % POSITIONS + 1;
@@ -283,7 +283,15 @@ public class PassageIndex {
                     .forEach(it ->
                             words.computeIfAbsent(it, _ -> new HashSet<>()).add(position));
         }
+        if (!words.isEmpty()) {
+            words.put(marker(source), Set.of(1));
+        }
         return words;
+    }
+
+    /** A word that all entries of a source have and no text has, so that a search reads only the entries of its sources. */
+    static String marker(PassageSource source) {
+        return "##" + source.name();
     }
 
     /** An erasure writes to no initiative's stream, so all of them are compared with the index again. */

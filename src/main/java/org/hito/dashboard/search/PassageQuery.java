@@ -9,6 +9,7 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.hito.audit.record.PassageSource;
 import org.hito.initiative.UserAccessScope;
 import org.hito.platform.text.SearchPatterns;
 import org.jspecify.annotations.Nullable;
@@ -95,8 +96,11 @@ record PassageQuery(List<Pattern> patterns, Map<SearchWord, List<String>> words,
     }
 
     /** An SQL condition on {@code words} that their index answers. The subquery hides the words from the planner. */
-    String inOneRecord(UserAccessScope scope) {
-        return narrow().isEmpty() ? "true" : "words @@ " + tsquery(" & ", scope);
+    String inOneRecord(UserAccessScope scope, List<PassageSource> sources) {
+        List<String> markers = sources.stream().map(PassageIndex::marker).toList();
+        return narrow().isEmpty()
+                ? "true"
+                : "words @@ " + tsquery(Stream.concat(narrow().stream(), Stream.of(markers)), " & ", scope);
     }
 
     /** The rest of the condition, which has to read a record's {@code words}; null if there is none. */
@@ -104,7 +108,7 @@ record PassageQuery(List<Pattern> patterns, Map<SearchWord, List<String>> words,
     String onReading(UserAccessScope scope) {
         List<String> conditions = new ArrayList<>();
         if (narrow().size() > 1) {
-            conditions.add("words @@ " + tsquery(" <0> ", scope));
+            conditions.add("words @@ " + tsquery(narrow().stream(), " <0> ", scope));
         }
         words.values().stream()
                 .filter(it -> it.size() > FEW)
@@ -118,11 +122,10 @@ record PassageQuery(List<Pattern> patterns, Map<SearchWord, List<String>> words,
         return words.values().stream().filter(it -> it.size() <= FEW).toList();
     }
 
-    /** Indexed words have only letters and digits, so they need no escaping. */
-    private String tsquery(String operator, UserAccessScope scope) {
-        String query = narrow().stream()
-                .map(it -> "('" + String.join("' | '", it) + "')")
-                .collect(Collectors.joining(operator));
+    /** Indexed words have no quotes or backslashes, so they need no escaping. */
+    private static String tsquery(Stream<List<String>> alternatives, String operator, UserAccessScope scope) {
+        String query =
+                alternatives.map(it -> "('" + String.join("' | '", it) + "')").collect(Collectors.joining(operator));
         return "(SELECT CAST(%s AS tsquery))".formatted(scope.parameter(query));
     }
 }

@@ -229,11 +229,13 @@ class PassageSearch {
     private List<Candidate> candidates(String type, PassageQuery query, SearchFilter filter, int rows, State state) {
         UserAccessScope scope = records.scope();
         String rest = query.onReading(scope);
+        List<PassageSource> sources = index.sources(it -> it.type().equals(type));
         return candidates(
-                "(SELECT *, ctid AS place, 0 AS score FROM search_entry WHERE %s)".formatted(query.inOneRecord(scope)),
+                "(SELECT *, ctid AS place, 0 AS score FROM search_entry WHERE %s)"
+                        .formatted(query.inOneRecord(scope, sources)),
                 rest == null ? "true" : "(SELECT %s FROM search_entry WHERE ctid = s.place)".formatted(rest),
                 scope,
-                index.sources(it -> it.type().equals(type)),
+                sources,
                 filter,
                 rows,
                 state);

@@ -34,6 +34,13 @@ class RecordSearch {
 
     private static final Rows<SearchHit> ROW = Rows.of(SearchHit.class);
 
+    /** Titles that equal the text come first, then those that begin with it, then the latest. */
+    private static final String ORDER =
+            "searchable_text(%1$s) <> :key, NOT starts_with(searchable_text(%1$s), :key), %2$s DESC, %1$s, %3$s";
+
+    /** A page is usually full after so many files beyond its length. Only otherwise are the rest listed. */
+    private static final int SPARE_FILES = 40;
+
     private final SearchFields fields;
     private final FileSearchFilter files;
     private final JdbcClient jdbc;
@@ -122,19 +129,27 @@ class RecordSearch {
         }
         UserAccessScope scope = scope();
         String union = chosen.stream().map(it -> select.apply(it, scope)).collect(Collectors.joining(" UNION ALL "));
-        List<SearchHit> hits = scope.applyTo(jdbc.sql("""
+        List<SearchHit> first = run(union, scope, terms, limit, limit + SPARE_FILES);
+        List<SearchHit> readable = files.filter(first, limit);
+        return FileSearchFilter.count(readable) >= limit || FileSearchFilter.count(first) < limit + SPARE_FILES
+                ? readable
+                : files.filter(run(union, scope, terms, limit, Integer.MAX_VALUE), limit);
+    }
+
+    private List<SearchHit> run(String union, UserAccessScope scope, SearchTerms terms, int limit, int fileLimit) {
+        return scope.applyTo(jdbc.sql("""
                         SELECT hit.*, NULL AS status, NULL AS snippet, (SELECT name FROM initiative_view WHERE id = hit.initiative) AS initiative_name
                         FROM (SELECT DISTINCT * FROM (%s) found (type, id, title, url, initiative, note, day)) hit
-                        ORDER BY searchable_text(title) <> :key, NOT starts_with(searchable_text(title), :key), day DESC, title, id, url
-                        """.formatted(union)))
+                        ORDER BY %s, url
+                        """.formatted(union, ORDER.formatted("title", "day", "id"))))
                 .param("key", " " + terms.text())
                 .param("zone", calendar.zone().getId())
                 .param("today", calendar.today())
                 .param("auditor", people.current().has(Role.AUDITOR))
                 .param("limit", limit)
+                .param("fileLimit", fileLimit)
                 .query(ROW)
                 .list();
-        return files.filter(hits, limit);
     }
 
     UserAccessScope scope() {
@@ -190,20 +205,24 @@ class RecordSearch {
                         search.hasInitiative()
                                 ? Exclusion.listed("CAST(" + search.initiative() + " AS uuid)")
                                 : "true");
+        // Files are sorted first, so that access is checked only until there are enough.
+        String rows = file
+                ? "(SELECT * FROM %s WHERE %s ORDER BY %s OFFSET 0) it WHERE (%s) IS TRUE LIMIT :fileLimit"
+                        .formatted(
+                                search.from(),
+                                matches,
+                                ORDER.formatted(title, "CAST(" + search.day() + " AS date)", "it.id"),
+                                visible)
+                : "%s WHERE %s AND (%s) %s LIMIT :limit"
+                        .formatted(
+                                search.from(),
+                                matches,
+                                visible,
+                                search.newest() == null ? "" : "ORDER BY " + search.newest() + " DESC");
         return """
                 (SELECT '%s', it.id, %s, %s, CAST(%s AS uuid), CAST(%s AS text), CAST(%s AS date)
-                 FROM %s WHERE %s AND (%s) %s LIMIT %s)
+                 FROM %s)
                 """.formatted(
-                        search.type(),
-                        title,
-                        search.url(),
-                        search.initiative(),
-                        search.note(),
-                        search.day(),
-                        search.from(),
-                        matches,
-                        visible,
-                        search.newest() == null ? "" : "ORDER BY " + search.newest() + " DESC",
-                        file ? "ALL" : ":limit");
+                        search.type(), title, search.url(), search.initiative(), search.note(), search.day(), rows);
     }
 }
