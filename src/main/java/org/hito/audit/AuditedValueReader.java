@@ -1,7 +1,7 @@
 package org.hito.audit;
 
-import java.util.Set;
 import java.util.Collection;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.springframework.jdbc.core.JdbcTemplate;
@@ -30,10 +30,10 @@ public class AuditedValueReader {
      */
     public void each(Set<AuditStream> streams, Predicate<Comparison> kinds, Consumer<AuditedValue> each) {
         Collection<String> names = streams.stream().map(AuditStream::name).toList();
-for (Comparison kind : comparisonSources.create(kinds)) {
-RecordPairs pairs = loggedRecords.of(kind, names);
-kind.rows().of(streams).forEach(pairs::kept);
-pairs.forEachValue(each);
-}
-}
+        for (Comparison kind : comparisonSources.create(kinds)) {
+            RecordPairs pairs = loggedRecords.of(kind, names);
+            kind.rows().of(streams).forEach(pairs::kept);
+            pairs.forEachValue(each);
+        }
+    }
 }

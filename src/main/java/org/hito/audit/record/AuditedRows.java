@@ -1,12 +1,12 @@
 package org.hito.audit.record;
 
-import java.util.ArrayList;
 import java.sql.ResultSet;
 import java.sql.ResultSetMetaData;
 import java.sql.SQLException;
 import java.sql.Timestamp;
 import java.time.OffsetDateTime;
 import java.time.format.DateTimeParseException;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -161,18 +161,21 @@ public class AuditedRows {
             UUID[] initiatives =
                     histories.stream().flatMap(it -> it.initiative().stream()).toArray(UUID[]::new);
             List<Row> rows = new ArrayList<>();
-if (initiatives.length > 0 && hasInitiatives()) {
-IdConditions.Operand operand = IdConditions.anyOf(initiatives);
-rows.addAll(read(jdbc.sql(query + " WHERE CAST(it.initiative AS uuid) = " + operand.sql()).param(operand.value())));
-}
-if (initiatives.length < histories.size()) {
-withoutInitiative().stream().filter(it -> histories.contains(it.stream())).forEach(rows::add);
-}
-return rows;
-}
+            if (initiatives.length > 0 && hasInitiatives()) {
+                IdConditions.Operand operand = IdConditions.anyOf(initiatives);
+                rows.addAll(read(jdbc.sql(query + " WHERE CAST(it.initiative AS uuid) = " + operand.sql())
+                        .param(operand.value())));
+            }
+            if (initiatives.length < histories.size()) {
+                withoutInitiative().stream()
+                        .filter(it -> histories.contains(it.stream()))
+                        .forEach(rows::add);
+            }
+            return rows;
+        }
 
-private List<Row> withoutInitiative() {
-return hasInitiatives() ? read(jdbc.sql(query + " WHERE it.initiative IS NULL")) : all();
+        private List<Row> withoutInitiative() {
+            return hasInitiatives() ? read(jdbc.sql(query + " WHERE it.initiative IS NULL")) : all();
         }
 
         @Override
@@ -183,14 +186,16 @@ return hasInitiatives() ? read(jdbc.sql(query + " WHERE it.initiative IS NULL"))
         /** The ids are inlined, because a generic plan would expect only a few rows between them. */
         @Override
         public List<Row> of(Share share) {
-if (!share.initiatives()) {
-return withoutInitiative();
-}
-String between = " WHERE CAST(it.initiative AS uuid) >= '%s' AND CAST(it.initiative AS uuid) < '%s'";
-return hasInitiatives() ? read(jdbc.sql(query + between.formatted(share.from(), share.until()))) : List.of();
-}
+            if (!share.initiatives()) {
+                return withoutInitiative();
+            }
+            String between = " WHERE CAST(it.initiative AS uuid) >= '%s' AND CAST(it.initiative AS uuid) < '%s'";
+            return hasInitiatives()
+                    ? read(jdbc.sql(query + between.formatted(share.from(), share.until())))
+                    : List.of();
+        }
 
-@Override
+        @Override
         public Optional<List<Row>> withIds(List<String> columns, Set<String> ids) {
             List<String> conditions = columns.stream()
                     .filter(it -> "uuid".equals(columnTypes().get(it)))

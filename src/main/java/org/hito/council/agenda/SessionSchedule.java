@@ -33,6 +33,11 @@ public class SessionSchedule {
               WHERE i.body = s.body AND i.status <> 'CLOSED' OFFSET 0))
             """.formatted(SessionList.SEEN, Team.TODAY, TeamAgendas.OWN_INITIATIVES);
 
+    /** Finds the sessions from the initiative's matters, so that no other agenda is read. */
+    private static final String WITH_MATTERS = """
+            s.id = ANY (ARRAY(SELECT p.session FROM council_item i JOIN council_session_point p ON p.item = i.id WHERE i.initiative = :initiative))
+            """;
+
     /**
      * @param readable whether the current user may open the whole session
      * @param ownItems whether the agenda has a matter of one of the user's teams
@@ -84,7 +89,8 @@ public class SessionSchedule {
 
     /** The latest sessions with a matter of the initiative, if the current user is on its team. */
     public List<Entry> withMattersOf(UUID initiative) {
-        return select(":initiative IN (" + TeamAgendas.OWN_INITIATIVES + ") ORDER BY s.planned DESC, s.id DESC")
+        return select(WITH_MATTERS + " AND :initiative IN (" + TeamAgendas.OWN_INITIATIVES
+                        + ") ORDER BY s.planned DESC, s.id DESC")
                 .param("initiative", initiative)
                 .query(Rows.of(Entry.class))
                 .list();

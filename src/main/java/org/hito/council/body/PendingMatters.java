@@ -2,6 +2,7 @@ package org.hito.council.body;
 
 import java.util.UUID;
 import org.hito.initiative.lookup.InitiativeProjects;
+import org.hito.platform.RequestCache;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
@@ -54,11 +55,15 @@ class PendingMatters {
 
     /** A vote or a session is under way, so the body's list of seats must not shrink. */
     boolean isSitting(UUID body) {
-        return exists(
-                ITEMS
-                        + " r.status = 'OPEN' UNION ALL SELECT place FROM council_session WHERE body = :body AND status = 'OPEN'",
-                body);
+        return RequestCache.read(
+                new Sitting(body),
+                () -> exists(
+                        ITEMS
+                                + " r.status = 'OPEN' UNION ALL SELECT place FROM council_session WHERE body = :body AND status = 'OPEN'",
+                        body));
     }
+
+    private record Sitting(UUID body) {}
 
     /** A session is convened or open, or minutes are not signed. */
     boolean hasUnfinishedSessions(UUID body) {

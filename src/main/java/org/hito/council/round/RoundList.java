@@ -34,6 +34,10 @@ public class RoundList {
 
     private static final String VISIBLE = "SELECT r.id" + SEEN;
 
+    /** The array makes PostgreSQL look up the rounds of the initiative's matters, instead of reading all rounds. */
+    private static final String OF_INITIATIVE =
+            " AND i.initiative = :initiative AND r.item = ANY (ARRAY(SELECT id FROM council_item WHERE initiative = :initiative))";
+
     /** The search condition, evaluated round by round. */
     private static final String FOUND = """
             (SELECT %s AND concat_ws(' ', i.search_title, (SELECT its.search_text FROM initiative_view its WHERE its.id = i.initiative)) LIKE ALL (:words)
@@ -64,7 +68,7 @@ public class RoundList {
         Cursor cursor = Cursor.parse(after, 2);
         var query = visibility
                 .bind(jdbc.sql(VISIBLE
-                        + (filter.initiative() == null ? "" : " AND i.initiative = :initiative")
+                        + (filter.initiative() == null ? "" : OF_INITIATIVE)
                         + (filter.body() == null ? "" : " AND i.body = :body")
                         + (filter.status() == null ? "" : " AND r.status = :status")
                         + (cursor == null ? "" : " AND (r.opened_at, r.id) < (:openedAt, :id)")

@@ -92,11 +92,11 @@ final class Forecaster {
     }
 
     /** The calendar days of a written vote that opens today. */
-int votingTime(Council council) {
-return (int) ChronoUnit.DAYS.between(calendar.today(), days.plus(calendar.today(), council.votingDays()));
-}
+    int votingTime(Council council) {
+        return (int) ChronoUnit.DAYS.between(calendar.today(), days.plus(calendar.today(), council.votingDays()));
+    }
 
-/** The calendar days since then, without holds. */
+    /** The calendar days since then, without holds. */
     int elapsed(Instant began) {
         return (int) Math.max(
                 0,

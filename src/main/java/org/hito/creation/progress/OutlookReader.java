@@ -92,15 +92,16 @@ class OutlookReader implements Outlooks {
         Map<UUID, List<PhaseTimes.Hold>> holds = creating.isEmpty() ? Map.of() : times.holds(creating);
         Function<Initiative, Forecaster> forecaster =
                 it -> new Forecaster(it, holds.getOrDefault(it.id(), List.of()), calendar, days);
-        
+
         List<Initiative> undecided = initiatives.stream()
                 .filter(it -> it.status().open()
                         && it.milestones().stream()
                                 .anyMatch(one -> !one.status().approved()))
                 .toList();
         Map<UUID, Forecaster.Council> councils = undecided.isEmpty() ? Map.of() : councils(undecided);
-Function<Initiative, Forecaster.Council> council = it -> councils.getOrDefault(it.id(), new Forecaster.Council(0, Map.of(), null));
-Map<UUID, PhasePace> paces = running.isEmpty() ? Map.of() : paces(running, forecaster, council);
+        Function<Initiative, Forecaster.Council> council =
+                it -> councils.getOrDefault(it.id(), new Forecaster.Council(0, Map.of(), null));
+        Map<UUID, PhasePace> paces = running.isEmpty() ? Map.of() : paces(running, forecaster, council);
         Map<UUID, LaunchDate> launchDates =
                 launches.of(ids(initiatives)).stream().collect(Collectors.toMap(LaunchDate::initiative, it -> it));
         return initiatives.stream()
@@ -110,11 +111,15 @@ Map<UUID, PhasePace> paces = running.isEmpty() ? Map.of() : paces(running, forec
                                 .apply(it)
                                 .outlook(
                                         Objects.requireNonNull(launchDates.get(it.id())),
-                                        paces.get(it.id()), council.apply(it))))
+                                        paces.get(it.id()),
+                                        council.apply(it))))
                 .toList();
     }
 
-    private Map<UUID, PhasePace> paces(List<Initiative> running, Function<Initiative, Forecaster> forecaster, Function<Initiative, Forecaster.Council> council) {
+    private Map<UUID, PhasePace> paces(
+            List<Initiative> running,
+            Function<Initiative, Forecaster> forecaster,
+            Function<Initiative, Forecaster.Council> council) {
         ProgressReader.Loaded loaded = progress.load(ids(running));
 
         Map<UUID, List<Todo>> assigned =
@@ -129,7 +134,8 @@ Map<UUID, PhasePace> paces = running.isEmpty() ? Map.of() : paces(running, forec
                     steps.count().total(),
                     forecaster.apply(it).elapsed(loaded.began(it)),
                     forecaster.apply(it).plannedLength(phase),
-                    usual.get(phase), forecaster.apply(it).votingTime(council.apply(it)));
+                    usual.get(phase),
+                    forecaster.apply(it).votingTime(council.apply(it)));
         }));
     }
 

@@ -20,17 +20,17 @@ class VoteCalendarItems {
             """
             SELECT found.* FROM %s CROSS JOIN LATERAL (
               SELECT r.id, r.deadline, i.title FROM council_round_view r JOIN council_item_view i ON i.id = r.item
-              WHERE r.status = 'OPEN' AND NOT r.in_session AND r.deadline >= span.begins AND r.deadline < span.ends AND %s
+              WHERE r.status = 'OPEN' AND NOT r.in_session AND r.deadline >= span.begins AND r.deadline < span.ends AND %s AND %s
               ORDER BY r.deadline, r.id LIMIT :most) found
-            """.formatted(CalendarQuery.SPANS, ItemVisibilitySql.visibleCondition("r.id", ""));
+            """.formatted(CalendarQuery.SPANS, ItemVisibilitySql.ANY, ItemVisibilitySql.visibleCondition("r.id", ""));
 
     private static final String REVIEWS =
             """
             SELECT found.* FROM %s CROSS JOIN LATERAL (
               SELECT r.id, w.due, i.title FROM council_review_view w JOIN council_round_view r ON r.id = w.round JOIN council_item_view i ON i.id = r.item
-              WHERE r.status = 'CLOSED' AND w.due BETWEEN span.first AND span.last AND %s
+              WHERE r.status = 'CLOSED' AND w.due BETWEEN span.first AND span.last AND %s AND %s
               ORDER BY w.due, r.id LIMIT :most) found
-            """.formatted(CalendarQuery.SPANS, ItemVisibilitySql.visibleCondition("r.id", ""));
+            """.formatted(CalendarQuery.SPANS, ItemVisibilitySql.ANY, ItemVisibilitySql.visibleCondition("r.id", ""));
 
     record Vote(UUID id, Instant deadline, String title) {}
 

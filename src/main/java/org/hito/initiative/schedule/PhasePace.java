@@ -20,7 +20,8 @@ public record PhasePace(
         int total,
         int elapsed,
         int planned,
-        @Nullable Integer usual, int voting) {
+        @Nullable Integer usual,
+        int voting) {
 
     private static final int STEPS_FOR_A_PACE = 2;
 

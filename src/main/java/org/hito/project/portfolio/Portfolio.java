@@ -130,19 +130,20 @@ public class Portfolio {
 
     /**
      * Counts the projects that the list leaves out, in the initiatives where the user has a seat or a working group. It takes no
-     * other filter, which would tell something about them.
+     * other filter, which would tell something about them. {@code IS TRUE} prevents a join, which would fetch the projects one by one.
      *
      * @param initiative null for all of those initiatives
      */
     public int countOthers(@Nullable UUID initiative) {
         return summaries
                 .bind(jdbc.sql("""
-                        SELECT count(*) FROM initiative_view i JOIN project p ON p.initiative = i.id
-                        WHERE NOT :all AND cardinality(:bodies) + cardinality(:groups) > 0 AND i.exclusion IS DISTINCT FROM 'ANNULLED'
-                          AND (i.body = ANY (:bodies) OR i.advisory_body = ANY (:bodies)
-                            OR i.id IN (SELECT initiative FROM project_group WHERE id = ANY (CAST((SELECT :groups) AS uuid[]))))
+                        SELECT count(*) FROM project p
+                        WHERE NOT :all AND cardinality(:bodies) + cardinality(:groups) > 0 AND (p.initiative IN (
+                            SELECT i.id FROM initiative_view i WHERE i.exclusion IS DISTINCT FROM 'ANNULLED'
+                              AND (i.body = ANY (:bodies) OR i.advisory_body = ANY (:bodies)
+                                OR i.id IN (SELECT initiative FROM project_group WHERE id = ANY (CAST((SELECT :groups) AS uuid[])))))) IS TRUE
                           AND %s IS NOT TRUE
-                        """.formatted(LISTED) + (initiative == null ? "" : " AND i.id = :initiative")))
+                        """.formatted(LISTED) + (initiative == null ? "" : " AND p.initiative = :initiative")))
                 .param("initiative", initiative)
                 .query(Integer.class)
                 .single();

@@ -46,6 +46,14 @@ public final class TaskListSql {
             ORDER BY t.due_order, t.id LIMIT :rows
             """;
 
+    /** Like {@link #OF_FEW}, but sorts first, so that audiences are checked only until the list is full. */
+    private static final String OF_MANY = """
+            SELECT t.* FROM (SELECT * FROM inbox_task t WHERE t.state = 'OPEN' AND NOT t.held AND %s AND %s
+              ORDER BY t.due_order, t.id LIMIT (SELECT NULL::int)) t
+            WHERE EXISTS (SELECT 1 FROM inbox_audience a WHERE a.task = t.id AND %s OFFSET 0)
+            ORDER BY t.due_order, t.id LIMIT :rows
+            """;
+
     private TaskListSql() {}
 
     /**
@@ -108,8 +116,9 @@ public final class TaskListSql {
         String ofOwnTeams = " AND t.business_key = ANY (ARRAY(SELECT split_part(k, '@', 2) FROM " + KEYS + " k))";
         return atMost(
                 rows,
-                OF_FEW.formatted(
-                        personKeys.inMany() ? ofPhase : ofPhase + ofOwnTeams, FREE, "", personKeys.to("a.key")));
+                personKeys.inMany()
+                        ? OF_MANY.formatted(ofPhase, FREE, personKeys.to("a.key"))
+                        : OF_FEW.formatted(ofPhase + ofOwnTeams, FREE, "", personKeys.to("a.key")));
     }
 
     /**

@@ -69,7 +69,7 @@ class OpenStepFinder {
                 ids.add(todo.id().toString());
             }
         }
-        List<PendingItem> ahead = stepTodos.openOfCurrentUser().stream()
+        List<PendingItem> ahead = stepTodos.openOfCurrentUser(ids.size() + MOST_AHEAD).stream()
                 .filter(it -> !ids.contains(it.id().toString()))
                 .limit(MOST_AHEAD)
                 .map(this::ahead)

@@ -66,9 +66,9 @@ public class StepTodos implements StepOwners, StepTargets {
         return RequestCache.read(new OfSteps(new TreeSet<>(initiatives)), () -> table.ofSteps(initiatives));
     }
 
-    /** The current user's open to-dos of steps, by due date. */
-    public List<Todo> openOfCurrentUser() {
-        return table.openOfSteps(currentUser.person());
+    /** The current user's first open to-dos of steps, by due date. */
+    public List<Todo> openOfCurrentUser(int limit) {
+        return table.openOfSteps(currentUser.person(), limit);
     }
 
     /** The open to-do of a step. */

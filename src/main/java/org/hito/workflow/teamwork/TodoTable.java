@@ -116,14 +116,15 @@ class TodoTable {
                 .list();
     }
 
-    List<Todo> openOfSteps(UUID person) {
+    List<Todo> openOfSteps(UUID person, int limit) {
         return jdbc.sql(ALL + """
                                 WHERE t.step IS NOT NULL AND NOT t.done AND t.assignee = :person
                                   AND i.status NOT IN ('ON_HOLD', 'CLOSED')
-                                  AND EXISTS (SELECT 1 FROM %s m WHERE m.initiative = t.initiative AND m.person = :person)
-                                ORDER BY t.due, t.id
+                                  AND EXISTS (SELECT 1 FROM %s m WHERE m.initiative = t.initiative AND m.person = :person OFFSET 0)
+                                ORDER BY t.due, t.id LIMIT :limit
                                 """.formatted(Team.TODAY))
                 .param("person", person)
+                .param("limit", limit)
                 .query(ROW)
                 .list();
     }
