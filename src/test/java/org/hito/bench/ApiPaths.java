@@ -36,13 +36,15 @@ final class ApiPaths {
                 SELECT DISTINCT ON (status) id::text FROM initiative
                 WHERE demo AND status IN ('OPERATING', 'IN_CREATION') ORDER BY status DESC, phase DESC, reference""");
         String operating = initiatives.getFirst();
-        List<String> council = texts("SELECT id::text FROM council_body WHERE kind = 'PROMOTER_COUNCIL' AND demo LIMIT 1");
+        List<String> council =
+                texts("SELECT id::text FROM council_body WHERE kind = 'PROMOTER_COUNCIL' AND demo LIMIT 1");
         idsByCollection.put("/api/initiatives/", initiatives);
         idsByCollection.put("/api/bodies/", council);
         idsByCollection.put("/api/actors/", texts("""
                 SELECT organisation::text FROM finance_movement WHERE organisation IS NOT NULL
                 GROUP BY 1 ORDER BY count(*) DESC, 1 LIMIT 1"""));
-        idsByCollection.put("/api/tasks/", texts("SELECT id FROM inbox_task WHERE state = 'OPEN' ORDER BY ctid LIMIT 3"));
+        idsByCollection.put(
+                "/api/tasks/", texts("SELECT id FROM inbox_task WHERE state = 'OPEN' ORDER BY ctid LIMIT 3"));
         idsByCollection.put("/api/comments/initiative/", List.of(operating));
         idsByCollection.put("/api/records/initiative/", List.of(operating));
         LocalDate today = TestClock.today();
@@ -64,9 +66,15 @@ final class ApiPaths {
         values.put("body", council);
         values.put("of", List.of("/api/initiatives/" + operating));
         values.put("definitionId", texts("SELECT id_ FROM act_re_procdef WHERE key_ = 'initiative-lifecycle' LIMIT 1"));
-        values.put("name", client.get("auditor", "/api/tables").must(200).body().path("items").valueStream()
-                .map(it -> it.path("name").asString())
-                .toList());
+        values.put(
+                "name",
+                client.get("auditor", "/api/tables")
+                        .must(200)
+                        .body()
+                        .path("items")
+                        .valueStream()
+                        .map(it -> it.path("name").asString())
+                        .toList());
     }
 
     /** The paths to try, by route. A variable without a known value is 1, which suits numbers and seeds. */
@@ -82,8 +90,11 @@ final class ApiPaths {
     }
 
     private static String requiredQuery(JsonNode operation) {
-        List<String> parameters = operation.path("parameters").valueStream()
-                .filter(it -> it.path("required").asBoolean(false) && it.path("in").asString("").equals("query"))
+        List<String> parameters = operation
+                .path("parameters")
+                .valueStream()
+                .filter(it -> it.path("required").asBoolean(false)
+                        && it.path("in").asString("").equals("query"))
                 .map(it -> "%s={%<s}".formatted(it.path("name").asString()))
                 .toList();
         return parameters.isEmpty() ? "" : "?" + String.join("&", parameters);
@@ -105,7 +116,8 @@ final class ApiPaths {
     /** Finds a record of the collection by trying the first row of each table. */
     private List<String> idsIn(String collection) {
         return readers.stream()
-                .flatMap(reader -> firstRows.stream().filter(id -> client.get(reader, collection + id).status() == 200))
+                .flatMap(reader -> firstRows.stream()
+                        .filter(id -> client.get(reader, collection + id).status() == 200))
                 .limit(1)
                 .toList();
     }
@@ -114,8 +126,7 @@ final class ApiPaths {
         List<String> ids = new ArrayList<>();
         texts("""
                 SELECT attrelid::regclass::text FROM pg_attribute JOIN pg_class ON oid = attrelid
-                WHERE attname = 'id' AND atttypid = 'uuid'::regtype AND relkind = 'r' AND pg_table_is_visible(oid)""")
-                .forEach(table -> ids.addAll(texts("SELECT id::text FROM " + table + " LIMIT 1")));
+                WHERE attname = 'id' AND atttypid = 'uuid'::regtype AND relkind = 'r' AND pg_table_is_visible(oid)""").forEach(table -> ids.addAll(texts("SELECT id::text FROM " + table + " LIMIT 1")));
         return ids;
     }
 

@@ -23,7 +23,8 @@ final class ApiReads {
     private static final List<String> READERS = List.of("auditor", "director", "admin", "secretary", "council1");
 
     /** Files, verifications and previews grow with their content. They are timed once, and have no aim. */
-    private static final Pattern LONG_WORK = Pattern.compile("\\.[a-z]+$|/(pdf|export|verification|audit/records|portfolio/report|erasure|migration)$");
+    private static final Pattern LONG_WORK =
+            Pattern.compile("\\.[a-z]+$|/(pdf|export|verification|audit/records|portfolio/report|erasure|migration)$");
 
     private record Read(String route, String reader, String path, double nanos) {
         String line() {
@@ -47,22 +48,27 @@ final class ApiReads {
         List<String> unanswered = new ArrayList<>();
         for (var route : paths.byRoute().entrySet()) {
             Optional<Read> read = slowest(route.getKey(), route.getValue());
-read.ifPresentOrElse(reads::add, () -> unanswered.add(route.getKey()));
-read.map(Read::line).ifPresent(System.out::println);
+            read.ifPresentOrElse(reads::add, () -> unanswered.add(route.getKey()));
+            read.map(Read::line).ifPresent(System.out::println);
         }
         reads.sort(Comparator.comparingDouble(Read::nanos).reversed());
         List<String> lines = new ArrayList<>(reads.stream().map(Read::line).toList());
         unanswered.forEach(it -> lines.add("no record for " + it));
         Files.write(Path.of("target", "bench-api.txt"), lines);
 
-        List<Read> ordinary = reads.stream().filter(it -> !isLongWork(it.route())).toList();
+        List<Read> ordinary =
+                reads.stream().filter(it -> !isLongWork(it.route())).toList();
         table.note("%d routes of the API answered, and %d had no record. The median of the %d ordinary reads took %s."
                 .formatted(
                         reads.size(),
                         unanswered.size(),
                         ordinary.size(),
-                        Row.millis(Row.median(ordinary.stream().mapToDouble(Read::nanos).toArray()))));
-        for (Read read : reads.stream().filter(it -> isLongWork(it.route())).limit(2 * LISTED).toList()) {
+                        Row.millis(Row.median(
+                                ordinary.stream().mapToDouble(Read::nanos).toArray()))));
+        for (Read read : reads.stream()
+                .filter(it -> isLongWork(it.route()))
+                .limit(2 * LISTED)
+                .toList()) {
             table.note("Long work: " + read.line());
         }
         Turns.Work home = () -> director.open("/");

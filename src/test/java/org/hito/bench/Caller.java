@@ -1,6 +1,5 @@
 package org.hito.bench;
 
-import java.util.OptionalDouble;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -8,6 +7,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.util.OptionalDouble;
 
 /** The HTTP client with which the benchmarks call both Hito's REST API and Camunda's. */
 final class Caller {
@@ -33,7 +33,8 @@ final class Caller {
     /** The nanoseconds until the whole response has arrived. Empty if this caller may not read the path, or it has no record. */
     OptionalDouble time(String path) throws IOException, InterruptedException {
         long begin = System.nanoTime();
-        int status = client.send(request(path).build(), BodyHandlers.discarding()).statusCode();
+        int status =
+                client.send(request(path).build(), BodyHandlers.discarding()).statusCode();
         if (status >= SERVER_ERROR) {
             throw new IllegalStateException(path + " answered " + status);
         }

@@ -40,7 +40,7 @@ final class Completions {
 
     void measure(Table table, int clients) throws Exception {
         String few = ready.variables(ready.withFewFields().data());
-String small = ready.variables(ready.next().data());
+        String small = ready.variables(ready.next().data());
         String large = ready.variables(ready.withLongForm().data());
         ExecutorService threads = Executors.newFixedThreadPool(clients);
         try {
@@ -55,12 +55,12 @@ String small = ready.variables(ready.next().data());
                             () -> inEngine(threads, clients, large),
                             () -> inEngine(threads, clients, TWO_SHORT),
                             () -> inEngine(threads, clients, TWO_SHORT),
- () -> inHito(threads, clients, hito, ready::withFewFields),
- () -> inEngine(threads, clients, few)));
+                            () -> inHito(threads, clients, hito, ready::withFewFields),
+                            () -> inEngine(threads, clients, few)));
             String name = "completions by REST, " + (clients == 1 ? "1 client" : clients + " clients") + ", ";
             double control = medians[5] / medians[4];
             table.add(Row.of(name + sameFields(few), medians[6], medians[7], Row::aSecond, Aim.atLeast(1), control));
-table.add(Row.of(name + sameFields(small), medians[0], medians[1], Row::aSecond, Aim.atLeast(1), control));
+            table.add(Row.of(name + sameFields(small), medians[0], medians[1], Row::aSecond, Aim.atLeast(1), control));
             table.add(Row.of(name + sameFields(large), medians[2], medians[3], Row::aSecond, Aim.atLeast(1), control));
             table.add(Row.of(
                     name + "the large form against the engine with two short variables",

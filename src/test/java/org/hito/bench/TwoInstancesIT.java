@@ -38,7 +38,8 @@ class TwoInstancesIT {
         try (Server first = Server.quickJar(Server.JAR, data, List.of());
                 Server second = beside(data)) {
             ReadyTasks tasks = new ReadyTasks(first.port);
-            List<Caller> callers = List.of(new Caller(first.port, tasks.bearer()), new Caller(second.port, tasks.bearer()));
+            List<Caller> callers =
+                    List.of(new Caller(first.port, tasks.bearer()), new Caller(second.port, tasks.bearer()));
             for (int i = 0; i < CONTESTED; i++) {
                 Ready task = tasks.next();
                 List<Future<Boolean>> results = callers.stream()

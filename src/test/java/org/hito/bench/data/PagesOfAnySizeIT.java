@@ -14,6 +14,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import javax.sql.DataSource;
+import org.hito.dashboard.search.FileIndexer;
+import org.hito.dashboard.search.PassageIndex;
 import org.hito.testing.As;
 import org.hito.testing.AtDepth;
 import org.hito.testing.DemoTest;
@@ -64,6 +66,12 @@ class PagesOfAnySizeIT {
     @Autowired
     As as;
 
+    @Autowired
+    PassageIndex passages;
+
+    @Autowired
+    FileIndexer files;
+
     /**
      * @param blocks the 8 kB blocks read from memory or disk, by statement
      * @param rows the rows returned, by statement
@@ -104,6 +112,8 @@ class PagesOfAnySizeIT {
         String url = environment.getRequiredProperty("spring.datasource.url");
         String name = url.substring(url.lastIndexOf('/') + 1);
         compareOrganisations();
+        // each file is read once, and its text is copied with it
+        files.indexNewFiles();
         try (Connection aside = TestPostgres.asSuperuser("/postgres")) {
             JdbcTemplate server = new JdbcTemplate(new SingleConnectionDataSource(aside, true));
             // each size is built from the original demo data
@@ -147,6 +157,13 @@ class PagesOfAnySizeIT {
         }
     }
 
+    /** A search first indexes recent changes for a limited time, and would go on with the copies when it is measured. */
+    private void indexForSearch(JdbcTemplate server) {
+        passages.update();
+        files.indexNewFiles();
+        server.execute("VACUUM ANALYZE search_entry, search_word, search_progress");
+    }
+
     private void leave(JdbcTemplate server, String name) throws Exception {
         pool.unwrap(HikariDataSource.class).getHikariPoolMXBean().softEvictConnections();
         server.queryForList("SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE datname = ?", name);
@@ -166,6 +183,7 @@ class PagesOfAnySizeIT {
         // connections read their settings when they are opened
         pool.unwrap(HikariDataSource.class).getHikariPoolMXBean().softEvictConnections();
         scanForRedFlags(server);
+        indexForSearch(server);
         Map<String, Asked> asked = new LinkedHashMap<>();
         Map<String, RequestPostProcessor> visitors = new HashMap<>();
         for (GrowingPages.Page page : GrowingPages.in(server)) {

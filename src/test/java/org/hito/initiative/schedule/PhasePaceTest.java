@@ -29,13 +29,13 @@ class PhasePaceTest {
     }
 
     @Test
-void aPhaseThatBeginsIsSubmittedInTimeForItsVote() {
-PhasePace pace = new PhasePace(0, 0, STEPS, 0, 60, null, 7);
+    void aPhaseThatBeginsIsSubmittedInTimeForItsVote() {
+        PhasePace pace = new PhasePace(0, 0, STEPS, 0, 60, null, 7);
 
-assertThat(pace.mostDays() + pace.voting()).isEqualTo(60);
-}
+        assertThat(pace.mostDays() + pace.voting()).isEqualTo(60);
+    }
 
-@Test
+    @Test
     void afterAThirdOfItsTimeAPhaseWithoutStepsCountsOne() {
         assertThat(new PhasePace(0, 0, STEPS, 20, 60, null, 0).mostDays()).isEqualTo(140);
     }
