@@ -152,7 +152,7 @@ class RowChanges {
                 stored,
                 stored.deepCopy(),
                 blank.topic(),
-                Map.of(),
+                Map::of,
                 ListIds.NONE,
                 FormSources.NONE);
     }

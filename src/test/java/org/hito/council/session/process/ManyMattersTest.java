@@ -34,7 +34,7 @@ class ManyMattersTest {
         ticked.putArray("items").add("a").add("c");
 
         PreparedForm fewer = new PreparedForm(
-                        null, schema, ticked, ticked, null, Map.of(), ListIds.NONE, FormSources.NONE)
+                        null, schema, ticked, ticked, null, Map::of, ListIds.NONE, FormSources.NONE)
                 .offeringFirst("items", 2, "Dos de tres");
 
         FormField items = fewer.schema().field("items").orElseThrow();
