@@ -26,6 +26,9 @@ const FONTS = {
 
 const SYMBOL_FONT = join(root, "src/main/resources/pdf/WordSymbols.ttf");
 
+/** The messages in Spanish and in English, of which a style sheet shows one. */
+const MESSAGES = ["platform", "platform_en"].map((name) => join(root, "src/main/resources/i18n", name + ".properties"));
+
 /** The oldest supported browsers, as major and minor version. The manual names them too. */
 const OLDEST = { chrome: [111, 0], firefox: [121, 0], safari: [16, 4], ios_saf: [16, 4] };
 
@@ -148,7 +151,7 @@ function fingerprint(words, jars) {
   const tabler = wordsOf(join(here, "node_modules/@tabler/core/dist/css/tabler.css"));
   const hash = createHash("sha256").update(tabler.filter((word) => words.has(word)).join(" "));
   hash.update(jars.join());
-  for (const file of [...files(here, ""), ...files(join(root, "src/main/resources/pdf"), ".txt"), SYMBOL_FONT]) {
+  for (const file of [...files(here, ""), ...files(join(root, "src/main/resources/pdf"), ".txt"), SYMBOL_FONT, ...MESSAGES]) {
     const stat = statSync(file);
     hash.update(relative(root, file) + "|" + stat.size + "|" + stat.mtimeMs + "\n");
   }
@@ -188,12 +191,19 @@ async function bundleScript(esbuild, entry) {
 /** Our own sheets come whole; of Tabler only what some page speaks of, or it would be most of the first view. */
 async function bundleStyle(esbuild, entry, assets, words) {
   const bundled = await bundleSheet(esbuild, dirname(entry), styleSource(entry));
-  const base = basename(entry) === "app.css" ? await usedOfTabler(esbuild, words) : "";
+  const base = basename(entry) === "app.css" ? (await usedOfTabler(esbuild, words)) + messageRules() : "";
   const text = base + bundled.replace(/\/assets\/(\w+\.(?:woff2|ttf))/g, (path, font) => assets.names[font]);
   // Among other things this replaces light-dark(), which iOS 16 does not know.
   const { transform } = await import("lightningcss-wasm");
   const targets = Object.fromEntries(Object.entries(OLDEST).map(([name, [major, minor]]) => [name, (major << 16) | (minor << 8)]));
   return transform({ filename: basename(entry), code: Buffer.from(text), minify: true, targets }).code;
+}
+
+function messageRules() {
+  const [spanish, english] = MESSAGES.map((file) =>
+    JSON.stringify(readFileSync(file, "utf8").match(/^platform\.one-form=(.*)$/m)[1]),
+  );
+  return `:root { --one-form: ${spanish} } :root:lang(en) { --one-form: ${english} }`;
 }
 
 async function bundleSheet(esbuild, folder, source) {

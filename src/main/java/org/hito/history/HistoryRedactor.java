@@ -442,7 +442,7 @@ class HistoryRedactor {
 
     /**
      * A council's history ends at a check until its phase is submitted, because the number of later entries reveals the verdict.
-     * For a member who is recused from that milestone, it ends there until another matter is submitted.
+     * For a member who is recused from that milestone, it ends there for good: later numbers would give the count.
      */
     long lastListed(Initiative initiative) {
         long last = Long.MAX_VALUE;
@@ -450,7 +450,7 @@ class HistoryRedactor {
             RestrictedDocuments closed = roundAccess.restrictedDocuments(initiative.id());
             for (HistoryEntry it : history.of(AuditStream.initiative(initiative.id()), CHECKS_AND_SUBMISSIONS)) {
                 boolean submitted = it.event().equals(SharedAuditEvents.INITIATIVE_MILESTONE_SUBMITTED);
-                if (!submitted && closed.coverAsNewestMilestone(it.at())) {
+                if (!submitted && closed.coverAsMilestone(it.at())) {
                     return it.seq();
                 }
                 last = submitted ? Long.MAX_VALUE : Math.min(last, it.seq());

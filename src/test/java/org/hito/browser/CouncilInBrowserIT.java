@@ -128,7 +128,8 @@ class CouncilInBrowserIT {
 
     private void recuse(String username, String round) {
         try (Visitor member = Visitor.withSession(port, Screen.PLAIN, as.session(username))) {
-            member.open("/rounds/" + round + "#recuse");
+            member.open("/rounds/" + round);
+            member.page.click("details:has(#recuse-grounds) summary");
             member.page.fill("#recuse-grounds", "Mi entidad se beneficia de este asunto.");
             member.press("form[action$='/recusals'] button");
             member.press("#confirmation button");

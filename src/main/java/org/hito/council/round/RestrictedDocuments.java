@@ -49,16 +49,12 @@ public record RestrictedDocuments(List<SubmittedMatter> items) {
 
     /** Whether content entered at this time is hidden. It belongs to the next matter, and to the next milestone. */
     public boolean cover(Instant enteredAt) {
-        return all()
-                || nextIsRecused(enteredAt, it -> true)
-                || nextIsRecused(enteredAt, it -> it.type() == MatterType.MILESTONE);
+        return all() || nextIsRecused(enteredAt, it -> true) || coverAsMilestone(enteredAt);
     }
 
-    /** Whether content entered at this time belongs to a hidden milestone, and no other matter has been submitted since. */
-    public boolean coverAsNewestMilestone(Instant enteredAt) {
-        return all()
-                && items.getLast().type() == MatterType.MILESTONE
-                && nextIsRecused(enteredAt, it -> it.type() == MatterType.MILESTONE);
+    /** Whether content entered at this time belongs to a hidden milestone. */
+    public boolean coverAsMilestone(Instant enteredAt) {
+        return nextIsRecused(enteredAt, it -> it.type() == MatterType.MILESTONE);
     }
 
     /** Whether a question to the advisers is about a hidden subject: this phase, this project, or else the next annual plan. */

@@ -73,6 +73,7 @@ class HistoryPages {
         model.addAttribute("people", FilterOption.of(history.people(frame.id())));
         model.addAttribute("phases", Phase.values());
         model.addAttribute("next", page.next());
+        model.addAttribute("endsAtCheck", history.lastListed(frame.id()) < Long.MAX_VALUE);
         model.addAttribute(
                 "lines", historyLineGrouper.lines(page.items(), it -> frame.path() + "/history/" + it.seq()));
         ListExport.offer(

@@ -106,6 +106,13 @@ class UnsubmittedVerdictTest {
         String next = "GET /api" + home(stage) + "/history/"
                 + (entries.getLast().path("seq").asLong() + 1);
         assertThat(api.status(creation.chair(stage), next, null)).isEqualTo(404);
+
+        creation.councilWithout(creation.chair(stage), stage, Vote.APPROVE);
+        creation.completeAllSteps(stage);
+
+        assertThat(entries(stage)).hasSameSizeAs(entries);
+        assertThat(api.status(creation.chair(stage), next, null)).isEqualTo(404);
+        assertThat(api.page(creation.chair(stage), home(stage) + "/history")).contains("la historia termina");
     }
 
     @Test

@@ -245,10 +245,14 @@ public class CreationFixture {
 
     /** Members cast the same vote until the round is settled. */
     public void council(Stage stage, Vote vote) {
+        councilWithout(null, stage, vote);
+    }
+
+    public void councilWithout(@Nullable UUID recused, Stage stage, Vote vote) {
         Round round = openRound(stage);
         UUID body = round.item().body();
         for (Seat seat : bodies.seats(body)) {
-            if (seat.holder() != null && stillOpen(stage, round)) {
+            if (seat.holder() != null && !seat.holder().equals(recused) && stillOpen(stage, round)) {
                 as(seat.holder(), () -> {
                     castBallot.execute(round.id(), Community.ballot(vote));
                     return vote;

@@ -18,10 +18,12 @@ import org.hito.council.session.SessionNotifications;
 import org.hito.council.session.SessionStatus;
 import org.hito.council.session.SessionTable;
 import org.hito.council.session.SessionWriter;
+import org.hito.form.FieldError;
 import org.hito.platform.Ids;
 import org.hito.platform.Permission;
 import org.hito.platform.problem.StateConflict;
 import org.hito.workflow.task.pending.InAppNotifications;
+import org.jspecify.annotations.Nullable;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.core.annotation.Order;
 import org.springframework.dao.DuplicateKeyException;
@@ -52,6 +54,7 @@ class AddToAgenda implements InputCommand<SessionContext, AgendaPointRequest, No
     private final InAppNotifications inAppNotifications;
     private final ApplicationEventPublisher events;
     private final SessionTable sessions;
+    private final DisputeAgendas disputes;
 
     AddToAgenda(
             SessionWriter writer,
@@ -61,7 +64,8 @@ class AddToAgenda implements InputCommand<SessionContext, AgendaPointRequest, No
             Bodies bodies,
             InAppNotifications inAppNotifications,
             ApplicationEventPublisher events,
-            SessionTable sessions) {
+            SessionTable sessions,
+            DisputeAgendas disputes) {
         this.writer = writer;
         this.auditLog = auditLog;
         this.agendaBuilder = agendaBuilder;
@@ -70,6 +74,7 @@ class AddToAgenda implements InputCommand<SessionContext, AgendaPointRequest, No
         this.inAppNotifications = inAppNotifications;
         this.events = events;
         this.sessions = sessions;
+        this.disputes = disputes;
     }
 
     @Override
@@ -93,7 +98,8 @@ class AddToAgenda implements InputCommand<SessionContext, AgendaPointRequest, No
     public None execute(SessionContext context, AgendaPointRequest input, InputCheck check) {
         String item = input.item();
         List<UUID> items = item == null || item.isBlank() ? List.of() : List.of(Ids.of(item));
-        List<NewMatter> others = items.isEmpty() ? List.of(newItem(input, check)) : List.of();
+        List<NewMatter> others =
+                items.isEmpty() ? List.of(newItem(context.session().body(), input, check)) : List.of();
         String urgency = check.optionalGrounds(input.grounds());
         check.validate();
         Session session = context.session();
@@ -120,7 +126,7 @@ class AddToAgenda implements InputCommand<SessionContext, AgendaPointRequest, No
         return None.NONE;
     }
 
-    private static NewMatter newItem(AgendaPointRequest input, InputCheck check) {
+    private NewMatter newItem(UUID body, AgendaPointRequest input, InputCheck check) {
         return new NewMatter(
                 check.line("title", input.title(), MAX_TITLE),
                 check.text("text", input.text(), MAX_TEXT),
@@ -129,6 +135,19 @@ class AddToAgenda implements InputCommand<SessionContext, AgendaPointRequest, No
                 false,
                 false,
                 AgendaSlotValidator.presenter("presenter", input.presenter(), check),
-                AgendaSlotValidator.minutes("minutes", input.minutes(), check));
+                AgendaSlotValidator.minutes("minutes", input.minutes(), check),
+                false,
+                ratified(body, input.ratifies(), check));
+    }
+
+    private @Nullable UUID ratified(UUID body, @Nullable String round, InputCheck check) {
+        if (round == null || round.isBlank()) {
+            return null;
+        }
+        if (disputes.of(body).stream().noneMatch(it -> it.round().toString().equals(round))) {
+            check.add(FieldError.of("ratifies", "option"));
+            return null;
+        }
+        return UUID.fromString(round);
     }
 }

@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param heard there is no vote on the new item
  * @param presenter who presents the new item
  * @param minutes the planned duration
+ * @param ratifies the id of the round whose disputed decision the new item ratifies
  * @param others unknown keys, which are rejected
  */
 @Schema(name = "SentPoint")
@@ -29,5 +30,6 @@ record AgendaPointRequest(
         @Nullable Boolean heard,
         @Nullable String presenter,
         @Nullable Integer minutes,
+        @Nullable String ratifies,
         @JsonAnySetter @Schema(hidden = true) @Nullable Map<String, @Nullable Object> others)
         implements ExtraKeys {}

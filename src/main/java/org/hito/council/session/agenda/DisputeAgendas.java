@@ -37,12 +37,25 @@ public class DisputeAgendas {
         return rounds.all(List.of(round)).stream().findFirst().flatMap(this::agenda);
     }
 
-    /** The body's disputed decisions that a new matter can ratify, by the id of their round; the caller checks access. */
-    public List<FormOption> options(UUID body) {
+    /**
+     * A disputed decision that a new matter can ratify.
+     *
+     * @param matter the decision's title
+     * @param proposedTitle the title that is proposed for the new matter
+     */
+    public record Disputed(UUID round, String matter, String proposedTitle) {
+
+        public FormOption option() {
+            return new FormOption(round.toString(), matter);
+        }
+    }
+
+    /** The caller checks access. */
+    public List<Disputed> of(UUID body) {
         return rounds.withObjections(body).stream()
-                .filter(it -> agenda(it).isPresent())
-                .map(it ->
-                        new FormOption(it.id().toString(), titles.say(it.item().title())))
+                .flatMap(round -> agenda(round).stream()
+                        .map(it ->
+                                new Disputed(round.id(), titles.say(round.item().title()), it.name())))
                 .toList();
     }
 

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.hito.command.CommandRoute;
 import org.hito.command.SubjectLoader;
@@ -24,6 +25,7 @@ import org.hito.council.session.SessionType;
 import org.hito.council.session.agenda.DefaultAgendas;
 import org.hito.council.session.agenda.DefaultAgendas.AgendaTemplate;
 import org.hito.council.session.agenda.DisputeAgendas;
+import org.hito.council.session.agenda.DisputeAgendas.Disputed;
 import org.hito.council.session.agenda.MinutesAwaitingApproval;
 import org.hito.council.session.agenda.NamedAgendas;
 import org.hito.council.session.agenda.NamedAgendas.NamedAgenda;
@@ -51,6 +53,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.http.HttpStatus;
+import org.springframework.util.function.SingletonSupplier;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -72,8 +75,9 @@ public class ConveneSessionCommand
     /**
      * @param bodies the bodies that the user may convene; if the request names one, it is the only one
      * @param agenda the saved agenda that the form starts with, or null for the body's usual one
+     * @param disputed the disputed decisions of the first body, read once
      */
-    public record Convenable(List<Body> bodies, @Nullable AgendaTemplate agenda) {}
+    public record Convenable(List<Body> bodies, @Nullable AgendaTemplate agenda, Supplier<List<Disputed>> disputed) {}
 
     private static final String MORNING = "09:00";
 
@@ -132,13 +136,15 @@ public class ConveneSessionCommand
         UUID about = Ids.find(target.text("id")).orElse(null);
         Optional<NamedAgenda> named = Optional.ofNullable(about).flatMap(agendas::find);
         UUID wanted = named.map(NamedAgenda::body).orElse(about);
+        List<Body> convenable = bodies.all().stream()
+                .filter(it -> wanted == null || it.id().equals(wanted))
+                .filter(access::convenes)
+                .sorted(Comparator.comparing(Body::advisory))
+                .toList();
         return new Convenable(
-                bodies.all().stream()
-                        .filter(it -> wanted == null || it.id().equals(wanted))
-                        .filter(access::convenes)
-                        .sorted(Comparator.comparing(Body::advisory))
-                        .toList(),
-                named.map(NamedAgenda::agenda).orElse(null));
+                convenable,
+                named.map(NamedAgenda::agenda).orElse(null),
+                SingletonSupplier.of(() -> disputes.of(convenable.getFirst().id())));
     }
 
     @Override
@@ -192,7 +198,9 @@ public class ConveneSessionCommand
                                         matters.options(waiting).stream())
                                 .toList(),
                         "disputes",
-                        disputes.options(body.id()),
+                        convenable.disputed().get().stream()
+                                .map(Disputed::option)
+                                .toList(),
                         "secretaries",
                         secretaries.stream()
                                 .map(it -> new FormOption(it.username(), it.displayName()))
@@ -307,7 +315,7 @@ public class ConveneSessionCommand
                         .map(UUID::fromString)
                         .toList(),
                 Optional.ofNullable(form.others()).orElse(List.of()).stream()
-                        .map(ConveneSessionCommand::other)
+                        .map(it -> other(it, convenable.disputed().get()))
                         .toList(),
                 form.urgency(),
                 Boolean.TRUE.equals(form.anyOther()),
@@ -336,7 +344,7 @@ public class ConveneSessionCommand
         }
     }
 
-    private static NewMatter other(ConveneSessionForm.Other row) {
+    private static NewMatter other(ConveneSessionForm.Other row, List<Disputed> disputed) {
         return new NewMatter(
                 row.title().strip(),
                 nonBlank(row.text()).orElse(""),
@@ -347,7 +355,17 @@ public class ConveneSessionCommand
                 nonBlank(row.presenter()).orElse(null),
                 row.minutes(),
                 Boolean.TRUE.equals(row.secret()),
-                row.ratifies());
+                Optional.ofNullable(row.ratifies())
+                        .or(() -> proposedAs(row.title(), disputed))
+                        .orElse(null));
+    }
+
+    /** A chamber's own form may lack the field that names the decision. */
+    private static Optional<UUID> proposedAs(String title, List<Disputed> disputed) {
+        return disputed.stream()
+                .filter(it -> it.proposedTitle().equals(title.strip()))
+                .map(Disputed::round)
+                .findFirst();
     }
 
     private static Optional<String> nonBlank(@Nullable String typed) {

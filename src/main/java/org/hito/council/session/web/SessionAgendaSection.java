@@ -6,6 +6,7 @@ import org.hito.council.round.lifecycle.SetDeadline;
 import org.hito.council.round.matter.MatterLinks;
 import org.hito.council.session.AgendaStatus;
 import org.hito.council.session.Session;
+import org.hito.council.session.agenda.DisputeAgendas;
 import org.hito.council.session.agenda.EarlierActionItems;
 import org.hito.council.session.agenda.MinutesAwaitingApproval;
 import org.hito.council.session.agenda.NoticePeriod;
@@ -26,6 +27,7 @@ class SessionAgendaSection {
     private final SetDeadline deadline;
     private final WaitingMatters matters;
     private final MatterLinks links;
+    private final DisputeAgendas disputes;
 
     SessionAgendaSection(
             ProposeForAgenda propose,
@@ -35,7 +37,8 @@ class SessionAgendaSection {
             EarlierActionItems earlierActionItems,
             SetDeadline deadline,
             WaitingMatters matters,
-            MatterLinks links) {
+            MatterLinks links,
+            DisputeAgendas disputes) {
         this.propose = propose;
         this.minutesAwaitingApproval = minutesAwaitingApproval;
         this.noticePeriod = noticePeriod;
@@ -44,6 +47,7 @@ class SessionAgendaSection {
         this.deadline = deadline;
         this.matters = matters;
         this.links = links;
+        this.disputes = disputes;
     }
 
     void addTo(Model model, Session session, SessionView meeting) {
@@ -52,6 +56,7 @@ class SessionAgendaSection {
             model.addAttribute("waiting", agenda.waiting());
             model.addAttribute("stopsVote", matters.warnings(session.body()));
             model.addAttribute("proposed", agenda.proposed());
+            model.addAttribute("disputes", disputes.of(session.body()));
             model.addAttribute("lastMinutes", minutesAwaitingApproval.of(session.body()));
             model.addAttribute(
                     "late", noticePeriod.isLate(bodies.get(session.body()).rule(), session.planned()));

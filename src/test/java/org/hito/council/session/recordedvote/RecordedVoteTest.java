@@ -278,16 +278,46 @@ class RecordedVoteTest {
 
         api.call(201, secretary, "POST /api/sessions", Map.of("data", data));
 
-        List<String> recusedFrom = jdbc
+        assertThat(motionsClosedTo(member(4), access)).containsExactly("Confirmar lo decidido");
+    }
+
+    @Test
+    void aRecusalExtendsToTheProposedRatificationAndToOneThatIsAddedLater(@Autowired RoundAccess access) {
+        api.call(200, member(4), "POST /api" + round() + "/recusals", Map.of("grounds", "Mi entidad se beneficia"));
+        decideByPhone(1, 2, 3);
+        object(200, 1);
+        String disputed = fixture.last(council).id().toString();
+        ObjectNode data = api.get(secretary, "/api/forms/convene-session?about=" + disputed)
+                .path("data")
+                .asObject();
+        data.put("minutes", 90).put("mode", "MIXED").put("place", "Sala 3");
+        ObjectNode proposed = data.withArray("others").get(0).asObject();
+        proposed.remove("ratifies");
+        String session = "/sessions/"
+                + api.call(201, secretary, "POST /api/sessions", Map.of("data", data))
+                        .path("id")
+                        .asString();
+        assertThat(api.page(secretary, session)).contains("name=\"ratifies\"", "value=\"" + disputed + "\"");
+        String add = "POST /api" + session + "/items";
+
+        api.call(200, secretary, add, Map.of("title", "Confirmar", "text", "Se pide", "ratifies", disputed));
+        api.call(200, secretary, add, Map.of("title", "Sede de la feria", "text", "Se pide decidirla"));
+        api.call(422, secretary, add, Map.of("title", "Otro", "text", "Se pide", "ratifies", council.body()));
+
+        assertThat(motionsClosedTo(member(4), access))
+                .containsExactlyInAnyOrder(proposed.path("title").asString(), "Confirmar");
+    }
+
+    private List<String> motionsClosedTo(UUID member, RoundAccess access) {
+        return jdbc
                 .sql("SELECT id, title FROM council_item WHERE body = ? AND type = 'MOTION'")
                 .param(council.body())
                 .query((row, _) -> Map.entry(row.getObject("id", UUID.class), row.getString("title")))
                 .list()
                 .stream()
-                .filter(it -> access.isRecused(member(4), it.getKey()))
+                .filter(it -> access.isRecused(member, it.getKey()))
                 .map(Map.Entry::getValue)
                 .toList();
-        assertThat(recusedFrom).containsExactly("Confirmar lo decidido");
     }
 
     @Test
