@@ -11,7 +11,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.dhatim.fastexcel.Workbook;
@@ -135,6 +137,66 @@ class ImportedInitiativeJourneyTest {
                         .asString())
                 .isEqualTo(file);
         client.get("council1", "/api/documents/" + file).must(200);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "MOBILISATION,record-commitments,commitments,description,Arranque",
+        "STRUCTURING,secure-resources,cash,purpose,Sueldos Arranque"
+    })
+    void aStepStartsWithTheImportedMoneyAndAsksBeforeItDropsIt(
+            String phase, String step, String list, String purposeKey, String purposes) {
+        ObjectNode data = filled(phase);
+        ((ObjectNode) data.at("/commitments/0"))
+                .put("actor", "Fondo del Sur")
+                .put("kindOfCommitment", "MONEY")
+                .put("description", "Arranque")
+                .put("amount", 30_000_000)
+                .put("currency", "COP")
+                .remove("hoursPerMonth");
+        ((ObjectNode) data.at("/cash/0"))
+                .put("contributor", "Gobernación del Sur")
+                .put("purpose", "Sueldos")
+                .put("amount", 100_000_000)
+                .put("status", "RECEIVED");
+        String id = client.post("director", "/api/initiatives/brought-in", Map.of("data", data))
+                .must(201)
+                .body()
+                .path("id")
+                .asString();
+        Supplier<Optional<JsonNode>> task = () -> player.tasks("director", id).stream()
+                .filter(it -> it.path("definition").asString().equals(step))
+                .findFirst();
+        play(id, () -> task.get().isPresent());
+        String path = "/api/tasks/" + task.get().orElseThrow().path("id").asString();
+        JsonNode form = client.get("director", path + "/form").must(200).body();
+        assertThat(form.path("data").path(list).findValuesAsString(purposeKey)).containsExactly(purposes.split(" "));
+
+        String file = client.upload("director", id, "soporte.pdf", ApiClient.PDF)
+                .must(201)
+                .body()
+                .path("id")
+                .asString();
+        ObjectNode answers = new SchemaFiller(() -> file, Map.of()).fill(form);
+        if (answers.at("/cash/1") instanceof ObjectNode carried) {
+            carried.put("status", "SIGNED");
+        }
+        ObjectNode without = answers.deepCopy();
+        ((ObjectNode) without.path(list).get(0)).put(purposeKey, "Otra cosa").put("amount", 5);
+        assertThat(client.post("director", path + "/complete", Map.of("data", without))
+                        .must(409)
+                        .body()
+                        .findValuesAsString("code"))
+                .contains("IMPORTED_PLEDGE_REMOVED");
+        client.post("director", path + "/complete", Map.of("data", answers)).must(200);
+
+        assertThat(client.get("director", "/api/initiatives/" + id + "/funding")
+                        .must(200)
+                        .body()
+                        .path("contributions"))
+                .extracting(it -> it.path("purpose").asString() + " "
+                        + it.path("received").asLong())
+                .contains("Sueldos 100000000", "Arranque 0");
     }
 
     @Test

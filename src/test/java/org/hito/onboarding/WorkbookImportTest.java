@@ -15,6 +15,7 @@ import java.util.stream.Stream;
 import org.hito.council.rule.Vote;
 import org.hito.creation.phase.CreationFixture.Stage;
 import org.hito.onboarding.TestWorkbook.Formatted;
+import org.hito.operation.year.report.ReportDraft;
 import org.hito.platform.problem.InvalidData;
 import org.hito.testing.Answer;
 import org.hito.testing.AtDepth;
@@ -80,6 +81,16 @@ class WorkbookImportTest {
         String home = "/initiatives/" + stage.initiative();
         assertThat(fixture.money.page(home + "/years/" + past.getYear()))
                 .contains("Plan importado", "Misión comercial");
+        assertThat(fixture.money.get("/api" + home + "/years").path("items"))
+                .filteredOn(it -> !it.hasNonNull("goal"))
+                .extracting(it -> fixture.creation.as(
+                        stage.director(),
+                        () -> fixture.money
+                                .bean(ReportDraft.class)
+                                .of(UUID.fromString(it.path("id").asString()))))
+                .as("the reports of years without a goal")
+                .isNotEmpty()
+                .noneMatch(it -> it.contains("null"));
         for (String page : List.of(
                 "", "/arrival", "/history", "/results", "/funding", "/projects", "/years", "/arrival/workbook")) {
             assertThat(fixture.money.page(home + page)).as(page).doesNotContain("??");

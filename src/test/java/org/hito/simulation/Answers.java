@@ -116,6 +116,10 @@ record Answers(Chamber chamber, String form, Map<String, ?> fixed) implements Sc
             // body.
             return chamber.unique(key.equals("contributor") ? "Aliados del Norte" : "Contrapartida");
         }
+        if (list.equals("advisorySeats") && key.equals("holder") && chamber.isCareful()) {
+            // An earlier draft may name one person for several seats.
+            return "";
+        }
         if (list.equals("advisorySeats") && key.equals("firm")) {
             // A firm that was named earlier may have left the cluster.
             return chamber.isCareful() ? "" : row == 0 && chamber.chance(50) ? FIRMS.get(0) : null;

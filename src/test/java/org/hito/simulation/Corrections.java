@@ -29,6 +29,14 @@ final class Corrections {
 
     void annulAtOnce(Chamber.Entered record, Map<String, String> figuresBefore) {
         Reply reply = of(ANNUL, record).run();
+        if (record.type().equals("project") && !reply.succeeded()) {
+            // A proposal records the pledges of its payers, and the refusal says to annul them first.
+            for (JsonNode pledge : reply.body().path("records")) {
+                of(ANNUL, new Chamber.Entered("contribution", text(pledge, "/id"), record.person(), record.form()))
+                        .run();
+            }
+            reply = of(ANNUL, record).run();
+        }
         assertThat(reply.succeeded())
                 .as("annulling a record that was just made: %s", reply.summary())
                 .isTrue();

@@ -165,7 +165,8 @@ public class FormContributions {
             if (it.decided() || isUsed(it)) {
                 warnings.checkKept(it);
             } else {
-                drop(it, null);
+                // A receipt that the form itself declared goes with its row, so the pledge was a mistake too.
+                drop(it, it.hasReceipts() ? it.day() : null);
             }
         }
     }

@@ -20,7 +20,7 @@ import tools.jackson.databind.node.ObjectNode;
  * today's terms, so a pledge that was changed or withdrawn since does not come back as it was.
  */
 @Component
-class PledgeAnswers implements RecordSource {
+public class PledgeAnswers implements RecordSource {
 
     private final PhaseOnePledges pledges;
     private final Organisations organisations;
@@ -37,10 +37,19 @@ class PledgeAnswers implements RecordSource {
 
     @Override
     public ObjectNode answers(UUID initiative) {
-        List<PledgeTerms> all = Stream.concat(
+        List<FormPledge> all = Stream.concat(
                         pledges.counting(initiative).stream(), pledges.replaced(initiative).stream())
-                .map(PledgeAnswers::terms)
                 .toList();
+        return JsonNodeFactory.instance.objectNode().set("cash", rows(all));
+    }
+
+    /** The rows of the pledges that no row of phase III replaces. */
+    public ArrayNode notReplaced(UUID initiative) {
+        return rows(pledges.counting(initiative));
+    }
+
+    private ArrayNode rows(List<FormPledge> listed) {
+        List<PledgeTerms> all = listed.stream().map(PledgeAnswers::terms).toList();
         Map<UUID, String> names =
                 organisations
                         .known(all.stream()
@@ -49,8 +58,7 @@ class PledgeAnswers implements RecordSource {
                                 .toList())
                         .stream()
                         .collect(Collectors.toMap(Organisation::id, Organisation::name));
-        ObjectNode answers = JsonNodeFactory.instance.objectNode();
-        ArrayNode rows = answers.putArray("cash");
+        ArrayNode rows = JsonNodeFactory.instance.arrayNode();
         all.forEach(it -> rows.addObject()
                 .put(RowIds.KEY, CarriedPledges.rowId(it))
                 .put("contributor", names.get(it.organisation()))
@@ -58,7 +66,7 @@ class PledgeAnswers implements RecordSource {
                 .put("currency", it.currency())
                 .put("until", Objects.toString(it.until() == null ? it.due() : it.until(), null))
                 .put("purpose", it.purpose()));
-        return answers;
+        return rows;
     }
 
     /** A pledge with receipts passes to its row with its write-offs, so they must not be subtracted twice. */

@@ -50,6 +50,7 @@ class WarningDescription implements GlobalOpenApiCustomizer {
                                 - PESO_VALUE_TOO_LOW: a value in pesos is no more than the amount in the other currency
                                 - PESO_VALUE_UNCHANGED: a correction changes a foreign amount, but not its value in pesos
                                 - PLAN_COST: one action costs more than the whole previous plan
+                                - IMPORTED_PLEDGE_REMOVED: a step does not list a pledge that came with its imported initiative
                                 - PLEDGE_KEPT: a form no longer lists a pledge that stays, because it has receipts or was awarded
                                 - PLEDGE_NOT_REPLACED: a carried row has another contributor or currency than its pledge, so both count
                                 - PLEDGE_PARTLY_RECEIVED: a row is marked as received, but the pledge that it replaces has smaller receipts

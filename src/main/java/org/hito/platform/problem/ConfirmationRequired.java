@@ -19,6 +19,7 @@ public final class ConfirmationRequired extends ProblemException {
             "PAYMENT_ALREADY_RECORDED",
             "PLEDGE_NOT_REPLACED",
             "SEVERAL_PLEDGES",
+            "IMPORTED_PLEDGE_REMOVED",
             "ORGANISATIONS_MERGED",
             "ORGANISATION_RENAMED",
             "ORGANISATION_NOT_RENAMED",

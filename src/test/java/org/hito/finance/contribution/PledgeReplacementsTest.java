@@ -197,6 +197,14 @@ class PledgeReplacementsTest {
     }
 
     @Test
+    void removingARowThatDeclaredAReceiptLeavesNoDebtInEarlierPeriods() {
+        phaseThree(received(100, "Sueldos"), cash(20, "Viajes"));
+        clock.advance(Duration.ofDays(9));
+        phaseThree(cash(20, "Viajes"));
+        assertThat(statement("?to=" + money.today.plusDays(1))).isEqualTo("pledged 20, received 0, outstanding 20");
+    }
+
+    @Test
     void aRowBelowTheReceiptsOfItsPledgeIsAskedAbout() {
         phaseOne(pledge(120, "Arranque"));
         money.receive(id("Arranque"), 40);

@@ -13,6 +13,7 @@ import org.hito.organisation.register.Commitment;
 import org.hito.organisation.register.CommitmentKind;
 import org.hito.workflow.task.TaskFacts;
 import org.hito.workflow.task.form.FormHandler;
+import org.hito.workflow.task.form.FormPrefill;
 import org.springframework.stereotype.Component;
 
 /**
@@ -27,23 +28,31 @@ class RecordCommitmentsHandler implements FormHandler<RecordCommitmentsForm> {
     private final FormNeedsPublisher needs;
     private final ListedParticipants participants;
     private final StoredAnswers stored;
+    private final ImportedPledgeRows imported;
 
     RecordCommitmentsHandler(
             PhaseContributions contributions,
             ReceivedMoneyRule money,
             FormNeedsPublisher needs,
             ListedParticipants participants,
-            StoredAnswers stored) {
+            StoredAnswers stored,
+            ImportedPledgeRows imported) {
         this.contributions = contributions;
         this.money = money;
         this.needs = needs;
         this.participants = participants;
         this.stored = stored;
+        this.imported = imported;
     }
 
     @Override
     public boolean correctable() {
         return true;
+    }
+
+    @Override
+    public FormPrefill prefill(TaskFacts task) {
+        return imported.answers(task).map(FormPrefill::of).orElse(FormPrefill.NONE);
     }
 
     private static List<ReceivedMoneyRule.Promised> promised(RecordCommitmentsForm form) {
@@ -69,6 +78,7 @@ class RecordCommitmentsHandler implements FormHandler<RecordCommitmentsForm> {
                     .ifPresent(
                             before -> money.permission(task.initiativeId(), formId(), promised(before), promised(form))
                                     .require());
+            imported.askAboutRemoved(task, "commitments", "actor", "description", promised(form));
             record(task.initiativeId(), form, stored.effectOnPledges(task));
         });
         return Map.of();

@@ -6,10 +6,12 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.hito.creation.step.ReceivedMoneyRule;
 import org.hito.finance.contribution.PhaseContributions;
+import org.hito.finance.contribution.PledgeAnswers;
 import org.hito.form.ListIds;
 import org.hito.organisation.listing.ListedParticipants;
 import org.hito.workflow.task.TaskFacts;
 import org.hito.workflow.task.form.FormHandler;
+import org.hito.workflow.task.form.FormPrefill;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
@@ -21,16 +23,22 @@ class SecureResourcesHandler implements FormHandler<SecureResourcesForm> {
     private final ReceivedMoneyRule money;
     private final ListedParticipants participants;
     private final StoredAnswers stored;
+    private final ImportedPledgeRows imported;
+    private final PledgeAnswers pledges;
 
     SecureResourcesHandler(
             PhaseContributions contributions,
             ReceivedMoneyRule money,
             ListedParticipants participants,
-            StoredAnswers stored) {
+            StoredAnswers stored,
+            ImportedPledgeRows imported,
+            PledgeAnswers pledges) {
         this.contributions = contributions;
         this.money = money;
         this.participants = participants;
         this.stored = stored;
+        this.imported = imported;
+        this.pledges = pledges;
     }
 
     /** Currency in which the form asks for the worth of contributions in kind. */
@@ -39,6 +47,17 @@ class SecureResourcesHandler implements FormHandler<SecureResourcesForm> {
     @Override
     public boolean correctable() {
         return true;
+    }
+
+    /** Imported rows take the place of the carried ones, so the pledges that they do not replace are added. */
+    @Override
+    public FormPrefill prefill(TaskFacts task) {
+        return imported.answers(task)
+                .map(answers -> {
+                    answers.withArray("cash").addAll(pledges.notReplaced(task.initiativeId()));
+                    return FormPrefill.of(answers);
+                })
+                .orElse(FormPrefill.NONE);
     }
 
     private static List<ReceivedMoneyRule.Promised> promised(SecureResourcesForm form) {
@@ -59,6 +78,7 @@ class SecureResourcesHandler implements FormHandler<SecureResourcesForm> {
                     .ifPresent(
                             before -> money.permission(task.initiativeId(), formId(), promised(before), promised(form))
                                     .require());
+            imported.askAboutRemoved(task, "cash", "contributor", "purpose", promised(form));
             contributions.recordResources(
                     task.initiativeId(),
                     form.yearlyBudget(),

@@ -6,6 +6,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hito.council.item.MessageLineTemplates;
@@ -88,9 +89,14 @@ public class YearSubmissionTexts implements TitleTemplates {
         return messages.getMessage("operation.item.paper." + kind, new Object[] {year}, language);
     }
 
+    /** An imported plan may have no goal. */
+    public Optional<String> goal(YearView year) {
+        return Optional.ofNullable(year.goal()).map(it -> message("operation.item.goal", it));
+    }
+
     public String plan(YearView year) {
         List<String> lines = new ArrayList<>();
-        lines.add(message("operation.item.goal", String.valueOf(year.goal())));
+        goal(year).ifPresent(lines::add);
         year.actions().stream()
                 .limit(ACTIONS)
                 .map(it -> "• " + message("operation.item.action", it.name(), it.owner()))

@@ -37,7 +37,7 @@ public class ReportDraft {
         OperatingYear of = operatingYearRepository.get(id);
         YearView year = read.of(of);
         List<String> lines = new ArrayList<>();
-        lines.add(text.message("operation.item.goal", String.valueOf(year.goal())));
+        text.goal(year).ifPresent(lines::add);
         if (year.evaluation() != null) {
             lines.add(text.message("operation.achieved." + year.evaluation().achieved()));
             lines.add(year.evaluation().results());
