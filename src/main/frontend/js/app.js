@@ -9,6 +9,7 @@
 //                       stands above it. The link's aria-label is the title. A redirect counts as saved.
 // data-edit-total       element with an id: is read again after a row is saved.
 // data-busy             form: while waiting, shows the value in [data-busy-mark], shows a hidden progress bar and disables the button.
+//                       link: shows the value and a progress bar beside it, until its page comes.
 // data-confirm          form or submit button: asks this question in a dialog, which replaces the confirmation page.
 // data-confirm-subject  form: names the record in that dialog. The default is the page's heading.
 // data-max-length       text field: reports a longer text, and keeps the browser from submitting a form that lacks novalidate.

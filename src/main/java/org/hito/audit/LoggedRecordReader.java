@@ -11,7 +11,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hito.audit.Comparison.Row;
 import org.hito.platform.Ids;
@@ -122,19 +121,18 @@ final class LoggedRecordReader {
     /** @param values the events, followed by the condition's parameters */
     private List<RecordPairs> read(List<Comparison> kinds, String condition, Object... values) {
         List<RecordPairs> all = kinds.stream().map(RecordPairs::new).toList();
-        Set<String> withFiles = kinds.stream()
+        Object withFiles = events(kinds.stream()
                 .filter(it -> it.fields().contains(Comparison.EVIDENCE))
-                .flatMap(it -> it.events().stream())
-                .collect(Collectors.toSet());
+                .toList());
         jdbc.query(
                 """
-                SELECT e.stream, e.seq, e.event, e.actor, e.leaf, v.data FROM audit_entry e JOIN audit_value v USING (stream, seq)
+                SELECT e.stream, e.seq, e.event, e.actor, CASE WHEN e.event = ANY (?) THEN e.leaf END AS leaf, v.data
+                FROM audit_entry e JOIN audit_value v USING (stream, seq)
                 WHERE e.event = ANY (?) %s ORDER BY e.stream, e.seq
                 """.formatted(condition),
                 row -> {
                     String event = row.getString("event");
-                    Map<String, @Nullable Object> data =
-                            data(row.getString("data"), withFiles.contains(event) ? row.getString("leaf") : null);
+                    Map<String, @Nullable Object> data = data(row.getString("data"), row.getString("leaf"));
                     String author = row.getString("actor");
                     for (RecordPairs pairs : all) {
                         if (pairs.coversEvent(event)) {
@@ -142,7 +140,7 @@ final class LoggedRecordReader {
                         }
                     }
                 },
-                values);
+                Stream.concat(Stream.of(withFiles), Stream.of(values)).toArray());
         return all;
     }
 

@@ -3,6 +3,8 @@ package org.hito.browser;
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.microsoft.playwright.Page;
+import com.microsoft.playwright.Route;
 import org.hito.browser.Visitor.Screen;
 import org.hito.testing.As;
 import org.hito.testing.AtDepth;
@@ -36,6 +38,13 @@ class RolesInBrowserIT {
                     "/initiatives/" + id("SELECT id::text FROM initiative WHERE status = 'OPERATING' AND demo LIMIT 1");
             auditor.open(initiative + "/history");
             assertThat(auditor.page.locator(".timeline > li").count()).isPositive();
+            // an answer without content leaves the page as it is while it waits
+            auditor.page.route(
+                    "**/verification",
+                    it -> it.fulfill(new Route.FulfillOptions().setStatus(204)),
+                    new Page.RouteOptions().setTimes(1));
+            auditor.page.click("a[href$='/history/verification']");
+            assertThat(auditor.page.locator(".link-busy:has(progress)")).containsText("Comprobando");
             auditor.open(initiative + "/history/verification");
             assertThat(auditor.page.locator("main").innerText()).isNotBlank();
             auditor.assertNoPageProblems();

@@ -107,10 +107,12 @@ public class IntegrityCheck {
     /** Compares all records and process steps with the audit log. */
     public List<Difference> records() {
         auditLogBrowser.requireAuditor();
+        long start = System.nanoTime();
         records.compare();
+        Duration perDay = Duration.ofNanos(System.nanoTime() - start);
         // a cached list must not go on saying that nothing was found
         lists.forEach(AuditDerivedLists::rebuild);
-        pastRecordCheck.check(WHILE_WAITING);
+        pastRecordCheck.check(WHILE_WAITING, perDay);
         List<Difference> differences = known.all();
         accessLog.verified("/audit/records", differences.isEmpty());
         return differences;

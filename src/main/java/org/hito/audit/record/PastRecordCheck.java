@@ -84,7 +84,12 @@ public class PastRecordCheck {
     private record Written(LocalDate day, long written) {}
 
     /** Rechecks the days with known differences for at most half of the time, then checks as many other days as fit. */
-    public synchronized void check(Duration time) {
+    public void check(Duration time) {
+        check(time, Duration.ZERO);
+    }
+
+    /** @param perDay how long one day is expected to take. If none fits, only changed days are checked */
+    public synchronized void check(Duration time, Duration perDay) {
         long end = System.nanoTime() + time.toNanos();
         recheck(end - time.dividedBy(2).toNanos());
         Set<LocalDate> seen = new HashSet<>();
@@ -95,6 +100,9 @@ public class PastRecordCheck {
             if (System.nanoTime() > end) {
                 break;
             }
+        }
+        if (perDay.compareTo(time) > 0) {
+            return;
         }
         LocalDate first = null;
         do {
