@@ -10,6 +10,10 @@ fi
 export LC_ALL=C.UTF-8
 export SPRING_CONFIG_ADDITIONAL_LOCATION=optional:file:/etc/hito/
 export HITO_DATA_DIR=/var/lib/hito/data
+if [ ! -d /var/lib/hito ]; then
+  echo "This script is for the installed service, and /var/lib/hito is missing. Without the service, run: java -jar $jar $*" >&2
+  exit 2
+fi
 cd /var/lib/hito
 if [ "$(id -u)" -eq 0 ]; then
   exec runuser -u hito -- "$java" -jar "$jar" "$@"

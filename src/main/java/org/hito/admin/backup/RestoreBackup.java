@@ -96,8 +96,7 @@ final class RestoreBackup {
     private static String describeLoss(@Nullable Lost lost) {
         return lost == null
                 ? "Whether anything was done after the backup is not known here."
-                : "Done after the backup and lost: %d entries of %d histories."
-                        .formatted(lost.entries(), lost.streams());
+                : "Audit entries that were written after the backup and are lost: " + lost.entries() + ".";
     }
 
     static HikariDataSource source(DatabaseOwnerCredentials database) {

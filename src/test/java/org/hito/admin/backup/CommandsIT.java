@@ -60,7 +60,7 @@ class CommandsIT {
         String file = "while-running/" + only(folder.resolve("while-running"));
         assertThat(typed("check", file)).contains("can be restored", "matches its checkpoints");
         assertThat(typed("restore", file, "--replace", "--live"))
-                .contains("lost: 0 entries of 0 histories", "The previous data are in", "is the live installation:");
+                .contains("and are lost: 0.", "The previous data are in", "is the live installation:");
         assertThat(status).isZero();
         assertThat(typed("hold-messages")).contains("sends no mail");
         assertThat(status).isZero();
