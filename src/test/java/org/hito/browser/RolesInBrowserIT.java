@@ -44,7 +44,7 @@ class RolesInBrowserIT {
                     it -> it.fulfill(new Route.FulfillOptions().setStatus(204)),
                     new Page.RouteOptions().setTimes(1));
             auditor.page.click("a[href$='/history/verification']");
-            assertThat(auditor.page.locator(".link-busy:has(progress)")).containsText("Comprobando");
+            assertThat(auditor.page.locator(".link-busy:has(progress)")).containsText("Verificando");
             auditor.open(initiative + "/history/verification");
             assertThat(auditor.page.locator("main").innerText()).isNotBlank();
             auditor.assertNoPageProblems();

@@ -292,7 +292,9 @@ class InitiativeStatusIT {
                 .asInt();
 
         assertThat(page(life, home + "/plan?days=15")).contains("id=\"delay-existing\">" + lateBy + "<");
-        assertThat(status(life, "director").at("/dimensions/0/reasons")).hasSize(1);
+        assertThat(status(life, "director").at("/dimensions/0/reasons").findValuesAsString("url"))
+                .as("the delay and the forecast, without the overdue step")
+                .containsExactly(home + "#plan-title", home + "#forecast");
         assertThat(levels(status(life, "director"))).containsEntry("SCHEDULE", OFF);
 
         Map<String, Object> move = Map.of(

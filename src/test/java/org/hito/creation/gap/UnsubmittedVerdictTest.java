@@ -112,7 +112,7 @@ class UnsubmittedVerdictTest {
 
         assertThat(entries(stage)).hasSameSizeAs(entries);
         assertThat(api.status(creation.chair(stage), next, null)).isEqualTo(404);
-        assertThat(api.page(creation.chair(stage), home(stage) + "/history")).contains("la historia termina");
+        assertThat(api.page(creation.chair(stage), home(stage) + "/history")).contains("el historial termina");
     }
 
     @Test
