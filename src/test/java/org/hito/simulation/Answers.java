@@ -95,6 +95,13 @@ record Answers(Chamber chamber, String form, Map<String, ?> fixed) implements Sc
         if (chamber.mistake(key.equals("day") || key.equals("spentOn") ? 25 : 2)) {
             return chamber.day(-chamber.between(1, 400));
         }
+        if (key.equals("until")
+                && chamber.isCareful()
+                && initial.isString()
+                && initial.asString().compareTo(chamber.day(0)) < 0) {
+            // A carried pledge may have expired, and its row cannot end before it begins.
+            return chamber.day(120);
+        }
         if (key.startsWith("plannedM")) {
             return chamber.day(90 * Integer.parseInt(key.substring("plannedM".length())));
         }
