@@ -100,7 +100,9 @@ class HistoryByRoleTest {
                 "{\"grounds\":\"Es mi empresa\"}");
         assertThat(history(stage, recused)).doesNotContain(TYPED, "council.recusal-declared");
         submitAProject(stage);
-        assertThat(history(stage, recused)).doesNotContain(TYPED).contains("council.recusal-declared");
+        assertThat(history(stage, recused))
+                .contains("task.submitted", "initiative.check-completed")
+                .doesNotContain(TYPED, "council.recusal-declared");
         assertThat(history(stage, members.get(1))).contains(TYPED);
         assertThat(page(200, recused, "/initiatives/" + stage.initiative() + "/history.csv"))
                 .doesNotContain(TYPED);
@@ -189,8 +191,8 @@ class HistoryByRoleTest {
         assertThat(history(stage, members.get(0))).contains("Motivo reservado");
         submitAProject(stage);
         assertThat(history(stage, members.get(2)))
-                .contains("council.ballot-cast")
-                .doesNotContain("Motivo reservado");
+                .contains("initiative.check-completed")
+                .doesNotContain("council.ballot-cast", "Motivo reservado");
     }
 
     /** Until another matter is submitted, a recused member's history ends at the milestone's check. */
