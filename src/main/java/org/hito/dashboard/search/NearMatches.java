@@ -5,12 +5,12 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hito.initiative.UserAccessScope;
-import org.hito.platform.text.FillerWords;
 import org.hito.platform.text.SearchPatterns;
 
 /**
@@ -31,9 +31,18 @@ record NearMatches(List<SearchWord> words) {
     /** Shorter words must match whole, because they begin too many others. */
     private static final int PREFIX = 5;
 
+    private static final Set<String> FILLERS = Set.of("""
+            que por para como cual cuales cuanto cuanta cuantos cuantas cuando donde quien quienes porque los las del una uno con sin
+            sus fue son era hay esta este sobre the and for was were are does did what why who how when where which with about many much
+            """.split("\\s+"));
+
+    static boolean isFiller(String word) {
+        return FILLERS.contains(word);
+    }
+
     static NearMatches of(SearchTerms terms) {
         return new NearMatches(SearchWord.runs(terms.text())
-                .filter(it -> !FillerWords.contains(it))
+                .filter(it -> !isFiller(it))
                 .distinct()
                 .limit(MOST_WORDS)
                 .map(SearchWord::new)

@@ -6,7 +6,6 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hito.platform.colombia.TaxId;
-import org.hito.platform.text.FillerWords;
 import org.hito.platform.text.SearchPatterns;
 
 /** The words of a search, in lower case and without accents. */
@@ -41,7 +40,7 @@ record SearchTerms(List<SearchWord> words) {
 
     SearchTerms withoutFillers() {
         return new SearchTerms(
-                words.stream().filter(it -> !FillerWords.contains(it.text())).toList());
+                words.stream().filter(it -> !NearMatches.isFiller(it.text())).toList());
     }
 
     /** The {@code LIKE} patterns to look up in a trigram index. It can find one or two letters only at the start of a word. */

@@ -5,10 +5,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiPredicate;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.commons.text.similarity.LevenshteinDistance;
-import org.hito.platform.text.FillerWords;
 import org.hito.platform.text.NameNormaliser;
 import org.jspecify.annotations.Nullable;
 import org.springframework.data.relational.core.mapping.Table;
@@ -28,6 +28,9 @@ public record Deliverable(
         Status status,
         int progress,
         @Nullable String deviation) {
+
+    private static final Pattern FILLER =
+            Pattern.compile("\\w|de|del|el|la|los|las|en|un|una|con|para|por|of|the|for|and|in|to");
 
     public enum Status {
         DONE,
@@ -86,7 +89,7 @@ public record Deliverable(
 
     private Stream<String> words() {
         return Stream.of(NameNormaliser.of(deliverable).split(" "))
-                .filter(it -> it.length() > 2 && !FillerWords.contains(it));
+                .filter(it -> !FILLER.matcher(it).matches());
     }
 
     private boolean hasScheduleOf(Deliverable other) {
