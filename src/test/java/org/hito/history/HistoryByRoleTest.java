@@ -195,7 +195,7 @@ class HistoryByRoleTest {
                 .doesNotContain("council.ballot-cast", "Motivo reservado");
     }
 
-    /** Until another matter is submitted, a recused member's history ends at the milestone's check. */
+    /** A later matter must not reopen the history of a member who is recused from the milestone. */
     private void submitAProject(Stage stage) {
         UUID body = fixture.initiative(stage).body();
         council.project(
