@@ -3,6 +3,7 @@ package org.hito.browser;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Page;
+import com.microsoft.playwright.assertions.PlaywrightAssertions;
 import java.util.Objects;
 import org.hito.browser.Visitor.Screen;
 import org.hito.testing.As;
@@ -39,7 +40,7 @@ class OneFormAtATimeIT {
 
             type(page, "#tell-note");
 
-            assertThat(page.locator(FORMS).count()).isOne();
+            PlaywrightAssertions.assertThat(page.locator(FORMS)).hasCount(1);
             assertThat(page.isVisible("#tell-note")).isTrue();
             assertThat(page.locator("form:has(#drop-grounds)")
                             .evaluate("it => getComputedStyle(it, '::before').content"))
@@ -75,8 +76,8 @@ class OneFormAtATimeIT {
 
             type(page, "#question-text");
 
-            assertThat(page.locator(FORMS).count()).isOne();
-            assertThat(page.isVisible("form.ballot")).isFalse();
+            PlaywrightAssertions.assertThat(page.locator(FORMS)).hasCount(1);
+            PlaywrightAssertions.assertThat(page.locator("form.ballot")).isHidden();
             member.press("form:has(#question-text) button");
             assertThat(page.textContent("#questions")).contains(TEXT);
             assertThat(page.isVisible("form.ballot")).isTrue();

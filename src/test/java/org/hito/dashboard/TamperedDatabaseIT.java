@@ -70,8 +70,10 @@ class TamperedDatabaseIT {
     /** For the tests that leave alarms or damage behind. */
     private static final int LAST = Order.DEFAULT;
 
+    /** An approved vote for or against. A choice among options has another form. */
     private static final String ROUND = """
             (SELECT b.round FROM council_ballot b JOIN council_round r ON r.id = b.round
+             JOIN council_item i ON i.id = r.item AND i.choice IS NULL
              WHERE b.vote = 'APPROVE' AND b.withdrawn_at IS NULL AND r.outcome = 'APPROVED' ORDER BY b.round LIMIT 1)""";
 
     /**
