@@ -163,11 +163,14 @@ public final class ErasureTerms {
         return inAnySpelling("[[:alnum:]]");
     }
 
+    /** A regular expression that also matches within longer words, and is much quicker. */
+    public String roughRegex() {
+        return terms.stream().map(ErasureTerms::spelled).collect(Collectors.joining("|"));
+    }
+
     /** The terms may also occur in requested URLs, and in JSON that is stored as text. */
     private String inAnySpelling(String letter) {
-        return "(?:(?<!" + letter + ")|(?<=" + SIGN + "))(?:"
-                + terms.stream().map(ErasureTerms::spelled).collect(Collectors.joining("|"))
-                + ")(?!" + letter + "|" + LETTER + ")";
+        return "(?:(?<!" + letter + ")|(?<=" + SIGN + "))(?:" + roughRegex() + ")(?!" + letter + "|" + LETTER + ")";
     }
 
     private static String spelled(String word) {

@@ -213,9 +213,10 @@ public class Erasure {
         auditLog.record(account);
         values.erase(erased, retained, why(kind, id, erasureReason));
         if (!erased.none()) {
-            jdbc.sql("SELECT keeping_erase(?, ?, ?)")
+            jdbc.sql("SELECT keeping_erase(?, ?, ?, ?)")
                     .params(
                             erased.postgresRegex(),
+                            erased.roughRegex(),
                             mark,
                             "^(" + String.join("|", types.retainedTables().keySet()) + ")$")
                     .query((row, n) -> n)

@@ -44,8 +44,8 @@ class PersonalDataFinder {
         Map<Place, Trace> found = new EnumMap<>(Place.class);
         values.find(terms, List.of()).forEach(it -> add(found, new Trace(place(it.event()), 1, it.at())));
         if (!terms.none()) {
-            jdbc.sql("SELECT * FROM keeping_look(?)")
-                    .param(terms.postgresRegex())
+            jdbc.sql("SELECT * FROM keeping_look(?, ?)")
+                    .params(terms.postgresRegex(), terms.roughRegex())
                     .query(row -> {
                         String table = row.getString("name");
                         RetentionClass retained = types.retainedTables().get(table);
