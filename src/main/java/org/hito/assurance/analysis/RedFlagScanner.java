@@ -33,13 +33,16 @@ class RedFlagScanner {
             "SELECT s.name AS stream, 0 AS after, s.seq AS until FROM audit_stream s WHERE s.name > :after ORDER BY s.name LIMIT "
                     + HISTORIES;
 
+    /** The values {@code d} of an entry {@code e}. {@code OFFSET 0} keeps PostgreSQL from parsing the values of all streams, or one value for each of its uses. */
+    static final String VALUES = """
+            CROSS JOIN LATERAL (
+              SELECT stream, seq, data, audit_readable(data) AS d FROM audit_value WHERE stream = e.stream AND seq = e.seq OFFSET 0) v
+            """;
+
     private static final String FOUND = """
             SELECT '%s' AS clue, e.at, e.stream, e.seq
             FROM asked JOIN audit_entry e ON e.stream = asked.stream AND e.seq > asked.after AND e.seq <= asked.until
-            JOIN audit_value v ON v.stream = e.stream AND v.seq = e.seq
-            CROSS JOIN LATERAL (SELECT audit_readable(v.data) AS d) told
-            %s
-            """;
+            """ + VALUES + "%s\n";
 
     private static final String LOOK = """
             WITH asked AS MATERIALIZED (%s),

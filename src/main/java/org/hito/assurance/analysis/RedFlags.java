@@ -36,11 +36,8 @@ import org.springframework.stereotype.Component;
 public class RedFlags {
 
     /** The entry and the values of a stored red flag {@code c}. */
-    private static final String VALUES = """
-            JOIN audit_entry e ON e.stream = c.stream AND e.seq = c.seq
-            JOIN audit_value v ON v.stream = c.stream AND v.seq = c.seq
-            CROSS JOIN LATERAL (SELECT audit_readable(v.data) AS d) told
-            """;
+    private static final String VALUES =
+            "JOIN audit_entry e ON e.stream = c.stream AND e.seq = c.seq " + RedFlagScanner.VALUES;
 
     /**
      * Reads in list order, so that only one page of entries is evaluated again. Hiding the limit from the planner makes it
@@ -61,9 +58,8 @@ public class RedFlags {
     private static final String OLDER =
             "c.at <= :at AND (c.at < :at OR c.stream > :stream OR c.stream = :stream AND c.seq < :seq)";
 
-    /** The kinds that an annulment, a new date or a narrower rule can take back, so that counting them must test them again. */
-    private static final Set<RedFlag> CAN_CLEAR =
-            Set.of(RedFlag.NO_RECEIPT, RedFlag.LATE, RedFlag.GATE_WARNING, RedFlag.SAME_PERSON, RedFlag.SPLIT_PROJECT);
+    /** The kinds that an annulment or a new date can take back, so that counting them must test them again. */
+    private static final Set<RedFlag> CAN_CLEAR = Set.of(RedFlag.NO_RECEIPT, RedFlag.LATE, RedFlag.SPLIT_PROJECT);
 
     private static final String COUNTS =
             Stream.of(RedFlag.values()).map(RedFlags::countSql).collect(Collectors.joining(" UNION ALL "));
