@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -27,6 +28,7 @@ import org.hito.document.DocumentView;
 import org.hito.document.Documents;
 import org.hito.initiative.Initiatives;
 import org.hito.initiative.document.ReadDocument;
+import org.hito.platform.print.Rendering;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
@@ -122,9 +124,21 @@ class ProofDocuments {
                 dossier.round());
         ProofDocumentOwner proofDocumentOwner = ProofDocumentOwner.of(AuditStream.initiative(dossier.initiative()));
         Map<String, String> of = Map.of("item", dossier.item().toString());
+        // Printing takes most of a proof's time, so both languages are printed at once. The English one is not kept
+        // afterwards.
+        Supplier<byte[]> english = () -> InLanguage.of(Locale.ENGLISH, () -> print(dossier));
+        AtomicReference<Supplier<byte[]>> started = new AtomicReference<>(english);
         return List.of(
-                printed(path, proofDocumentOwner, name, "es", () -> print(dossier)),
-                printed(path, proofDocumentOwner, name, "en", () -> print(dossier)),
+                printed(path, proofDocumentOwner, name, "es", () -> {
+                    started.set(Rendering.ahead(english::get));
+                    return print(dossier);
+                }),
+                printed(
+                        path,
+                        proofDocumentOwner,
+                        name,
+                        "en",
+                        () -> started.getAndSet(english).get()),
                 new ProofDocument(
                         path + ".json",
                         SEALED,

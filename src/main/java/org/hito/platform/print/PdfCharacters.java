@@ -18,7 +18,7 @@ public final class PdfCharacters {
 
     /** What XML forbids, and what the renderer silently leaves out: private-use characters, and those newer than the JDK. */
     private static final Pattern UNPRINTABLE =
-            Pattern.compile("[\\p{Co}\\p{Cn}]|[^\\t\\n\\r\\x20-\\x{D7FF}\\x{E000}-\\x{FFFD}\\x{10000}-\\x{10FFFF}]");
+            Pattern.compile("[[^\\x20-\\x7E\\t\\n\\r]&&[\\x00-\\x1F\\p{Cs}\\p{Co}\\p{Cn}]]");
 
     /** The font has emoji that the JDK does not know yet. */
     private static final SingletonSupplier<CmapLookup> EMOJI = SingletonSupplier.of(PdfCharacters::readEmoji);

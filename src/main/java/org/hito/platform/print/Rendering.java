@@ -5,6 +5,10 @@ import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.function.Supplier;
 import org.hito.platform.AsOfTime;
 import org.hito.platform.lock.Permits;
 import org.hito.platform.lock.Permits.Permit;
@@ -72,6 +76,35 @@ public final class Rendering {
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
+        }
+    }
+
+    /**
+     * Starts the work on another thread if a place is free. Otherwise it runs when its result is asked for. The work must not
+     * need the current user. Inside a transaction it never starts early, because another thread would not see the same data.
+     */
+    public static <T> Supplier<T> ahead(Work<T> work) {
+        Optional<Permit> spare =
+                TransactionSynchronizationManager.isActualTransactionActive() ? Optional.empty() : PLACES.tryTake();
+        if (spare.isEmpty()) {
+            return () -> run(work);
+        }
+        CompletableFuture<T> result = CompletableFuture.supplyAsync(
+                () -> {
+                    try (var _ = spare.get()) {
+                        return ScopedValue.where(ADMITTED, true).call(() -> run(work));
+                    }
+                },
+                Thread.ofPlatform().name("rendering").daemon()::start);
+        return () -> await(result);
+    }
+
+    /** Throws the failure of the work as it is. */
+    static <T> T await(CompletableFuture<T> result) {
+        try {
+            return result.join();
+        } catch (CompletionException failure) {
+            throw failure.getCause() instanceof RuntimeException cause ? cause : failure;
         }
     }
 

@@ -2,7 +2,6 @@ package org.hito.platform.print;
 
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import org.springframework.util.ConcurrentReferenceHashMap;
 
@@ -26,11 +25,9 @@ public final class SharedRenderings<K> {
         CompletableFuture<byte[]> own = new CompletableFuture<>();
         CompletableFuture<byte[]> first = running.putIfAbsent(content, own);
         try {
-            return (first == null ? own.completeAsync(() -> render(content, work), Runnable::run) : first)
-                    .join()
+            return Rendering.await(
+                            first == null ? own.completeAsync(() -> render(content, work), Runnable::run) : first)
                     .clone();
-        } catch (CompletionException failure) {
-            throw failure.getCause() instanceof RuntimeException cause ? cause : failure;
         } finally {
             running.remove(content, own);
         }

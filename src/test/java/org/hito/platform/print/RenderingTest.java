@@ -16,6 +16,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.hito.platform.AsOfTime;
 import org.hito.platform.download.Workbooks;
@@ -93,6 +94,42 @@ class RenderingTest {
         });
 
         assertThat(part).isEqualTo(FILE);
+    }
+
+    @Test
+    void workStartsAheadInASparePlaceAndFreesIt() {
+        start(1, () -> Rendering.run(this::render));
+
+        Supplier<byte[]> early = Rendering.ahead(this::render);
+
+        await().until(() -> begun.get() == 2);
+        assertThatThrownBy(() -> WaitLimit.during(Duration.ZERO, () -> Rendering.run(() -> FILE)))
+                .isInstanceOf(Busy.class);
+        end.complete(FILE);
+        assertThat(early.get()).isEqualTo(FILE);
+        assertThat(Rendering.run(() -> FILE)).isEqualTo(FILE);
+    }
+
+    @Test
+    void withoutASparePlaceWorkRunsInThePlaceOfItsCaller() {
+        start(1, () -> Rendering.run(this::render));
+
+        Thread worker =
+                Rendering.run(() -> Rendering.ahead(Thread::currentThread).get());
+
+        assertThat(worker).isSameAs(Thread.currentThread());
+    }
+
+    @Test
+    void aFailureAheadReachesTheCallerAndFreesItsPlace() {
+        for (int i = 0; i < 3; i++) {
+            Supplier<byte[]> early = Rendering.ahead(() -> {
+                throw new IOException("The disk is full");
+            });
+            assertThatThrownBy(early::get).isInstanceOf(UncheckedIOException.class);
+        }
+
+        assertThat(Rendering.ahead(Thread::currentThread).get()).isNotSameAs(Thread.currentThread());
     }
 
     @Test
