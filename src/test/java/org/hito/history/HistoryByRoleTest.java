@@ -195,10 +195,32 @@ class HistoryByRoleTest {
                 .doesNotContain("council.ballot-cast", "Motivo reservado");
     }
 
+    @Test
+    void aMemberWhoIsRecusedFromAProjectSeesThatOthersVotedButNotHow() {
+        Stage stage = fixture.registered();
+        List<UUID> members = members(stage);
+        UUID project = submitAProject(stage);
+        String round = "/api/rounds/" + council.last(project).id();
+        api(200, members.get(2), post(round + "/recusals"), "{\"grounds\":\"Es mi empresa\"}");
+        members.stream()
+                .filter(it -> !it.equals(members.get(2)))
+                .takeWhile(it -> council.last(project).open())
+                .forEach(it -> api(
+                        200,
+                        it,
+                        put(round + "/ballot"),
+                        "{\"data\":{\"vote\":\"RETURN\",\"grounds\":\"Motivo reservado\"}}"));
+
+        assertThat(history(stage, members.get(0))).contains("Motivo reservado");
+        assertThat(history(stage, members.get(2)))
+                .contains("council.ballot-cast")
+                .doesNotContain("Motivo reservado");
+    }
+
     /** A later matter must not reopen the history of a member who is recused from the milestone. */
-    private void submitAProject(Stage stage) {
+    private UUID submitAProject(Stage stage) {
         UUID body = fixture.initiative(stage).body();
-        council.project(
+        return council.project(
                 new CouncilFixture.SubmittedMilestone(
                         UUID.randomUUID(),
                         body,
