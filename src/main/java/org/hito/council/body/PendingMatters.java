@@ -55,12 +55,11 @@ class PendingMatters {
 
     /** A vote or a session is under way, so the body's list of seats must not shrink. */
     boolean isSitting(UUID body) {
-        return RequestCache.read(
-                new Sitting(body),
-                () -> exists(
-                        ITEMS
-                                + " r.status = 'OPEN' UNION ALL SELECT place FROM council_session WHERE body = :body AND status = 'OPEN'",
-                        body));
+        return RequestCache.read(new Sitting(body), () -> exists("""
+                        SELECT r.status FROM council_round r JOIN council_item i ON i.id = r.item
+                        WHERE r.status = 'OPEN' AND i.hearing IS NULL AND i.body = :body
+                        UNION ALL SELECT status FROM council_session WHERE body = :body AND status = 'OPEN'
+                        """, body));
     }
 
     private record Sitting(UUID body) {}

@@ -74,7 +74,7 @@ class RetireBody implements InputCommand<Body, ReasonRequest, Body> {
                                 body.advisory() ? "problem.retire-advisory-council" : "problem.retire-council-in-use",
                                 it.name()))
                 .unless(
-                        pending.ofCommunity(body.id()) || pending.isSitting(body.id()),
+                        pending.isSitting(body.id()) || pending.ofCommunity(body.id()),
                         () -> new StateConflict("problem.council-has-matter"))
                 .unless(
                         pending.hasUnfinishedSessions(body.id()),

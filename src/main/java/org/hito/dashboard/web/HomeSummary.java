@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 record HomeSummary(List<Line> lines, Achievements.Totals totals, List<RecentResults.Result> results) {
 
     /** @param phase null for the operation that follows the four phases */
-    record Stage(@Nullable Phase phase, List<Line> lines) {}
+    public record Stage(@Nullable Phase phase, List<Line> lines) {}
 
     /** The number of initiatives at each level that occurs, best first. */
     public Map<Level, Long> counts() {

@@ -28,7 +28,7 @@ class InitiativeRows {
      * @param lateBy working days
      * @param outlook null if the reader may see only the name, or if the page shows no dates
      */
-    record Line(
+    public record Line(
             InitiativeList.Row row,
             @Nullable PhaseProgressLine phases,
             @Nullable Health health,

@@ -26,7 +26,7 @@ class RecentResults {
 
     private static final int SHOWN = 3;
 
-    record Result(String text, String initiative, LocalDate day, String url) {}
+    public record Result(String text, String initiative, LocalDate day, String url) {}
 
     private final RateIndicators indicators;
     private final CommunityCalendar calendar;

@@ -3,14 +3,15 @@ package org.hito.platform.layout;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Properties;
+import org.apache.commons.lang3.Strings;
 import org.springframework.core.io.ClassPathResource;
 import org.springframework.core.io.support.PropertiesLoaderUtils;
 
 /** Gives a status the same icon and colour on every page, as listed in {@code status-badges.properties}. */
-class StatusBadges {
+public class StatusBadges {
 
     /** @param tone the suffix of the CSS class {@code badge-} */
-    record Badge(String icon, String tone) {}
+    public record Badge(String icon, String tone) {}
 
     private final Properties badges;
 
@@ -23,7 +24,7 @@ class StatusBadges {
     }
 
     public Badge of(String status) {
-        String[] look = badges.getProperty(status.replaceFirst("^REQUEST_", ""), "circle quiet")
+        String[] look = badges.getProperty(Strings.CS.removeStart(status, "REQUEST_"), "circle quiet")
                 .split(" ", 2);
         return new Badge(look[0], look[1]);
     }

@@ -9,7 +9,7 @@ import org.thymeleaf.spring6.SpringTemplateEngine;
 /**
  * Enlarges Thymeleaf's caches to fit every template, fragment and expression. The default is 500 expressions and Hito has
  * twelve times as many, so each page parsed again what the previous one had evicted. Entries are still evicted when memory
- * is low.
+ * is low. A cached expression is compiled only if the types that it reads are public.
  */
 @Configuration(proxyBeanMethods = false)
 class TemplateCacheConfiguration {

@@ -33,10 +33,11 @@ class DeliverableDeadlines implements DeadlineSource {
     @Override
     public String rows() {
         // IS TRUE makes PostgreSQL hash the running projects once, instead of loading the project of every row.
+        // OFFSET keeps it from checking the permissions of projects that have nothing due.
         return """
                 SELECT md5(w.project::text || w.position::text)::uuid AS id, w.due_on AS day, w.deliverable || ' · ' || p.name AS title,
                   p.initiative, '/projects/' || p.id AS path, p.working_group
-                FROM project_deliverable w JOIN project p ON p.id = w.project
+                FROM project_deliverable w CROSS JOIN LATERAL (SELECT * FROM project WHERE id = w.project OFFSET 0) p
                 WHERE w.status = 'IN_PROGRESS' AND (w.project IN (SELECT id FROM project WHERE status = 'ACTIVE' AND gate = 'G3')) IS TRUE
                 """;
     }
