@@ -19,6 +19,7 @@ import java.util.regex.Pattern;
 import org.dhatim.fastexcel.Workbook;
 import org.dhatim.fastexcel.Worksheet;
 import org.hito.creation.importing.ImportConfirmationJob;
+import org.hito.platform.community.CommunityCalendar;
 import org.hito.testing.Answer;
 import org.hito.testing.As;
 import org.hito.testing.AtDepth;
@@ -57,6 +58,9 @@ class ImportedInitiativeJourneyTest {
 
     @Autowired
     JdbcClient jdbc;
+
+    @Autowired
+    CommunityCalendar calendar;
 
     @Autowired
     MockMvc mvc;
@@ -159,28 +163,12 @@ class ImportedInitiativeJourneyTest {
                 .put("purpose", "Sueldos")
                 .put("amount", 100_000_000)
                 .put("status", "RECEIVED");
-        String id = client.post("director", "/api/initiatives/brought-in", Map.of("data", data))
-                .must(201)
-                .body()
-                .path("id")
-                .asString();
-        Supplier<Optional<JsonNode>> task = () -> player.tasks("director", id).stream()
-                .filter(it -> it.path("definition").asString().equals(step))
-                .findFirst();
-        play(id, () -> task.get().isPresent());
-        String path = "/api/tasks/" + task.get().orElseThrow().path("id").asString();
+        String id = bringIn(data);
+        String path = playUntil(id, step);
         JsonNode form = client.get("director", path + "/form").must(200).body();
         assertThat(form.path("data").path(list).findValuesAsString(purposeKey)).containsExactly(purposes.split(" "));
 
-        String file = client.upload("director", id, "soporte.pdf", ApiClient.PDF)
-                .must(201)
-                .body()
-                .path("id")
-                .asString();
-        ObjectNode answers = new SchemaFiller(() -> file, Map.of()).fill(form);
-        if (answers.at("/cash/1") instanceof ObjectNode carried) {
-            carried.put("status", "SIGNED");
-        }
+        ObjectNode answers = answers(id, form);
         ObjectNode without = answers.deepCopy();
         ((ObjectNode) without.path(list).get(0)).put(purposeKey, "Otra cosa").put("amount", 5);
         assertThat(client.post("director", path + "/complete", Map.of("data", without))
@@ -197,6 +185,67 @@ class ImportedInitiativeJourneyTest {
                 .extracting(it -> it.path("purpose").asString() + " "
                         + it.path("received").asLong())
                 .contains("Sueldos 100000000", "Arranque 0");
+    }
+
+    @Test
+    void aLowerAmountInTheStepLeavesTheImportedPledgeInEarlierStatements() {
+        String yesterday = calendar.today().minusDays(1).toString();
+        ObjectNode data = filled("STRUCTURING");
+        ((ObjectNode) data.at("/cash/0"))
+                .put("contributor", "Fundación del Norte")
+                .put("purpose", "Sede")
+                .put("amount", 13_000_000)
+                .put("status", "SIGNED")
+                .put("from", yesterday);
+        String id = bringIn(data);
+        String path = playUntil(id, "secure-resources");
+        ObjectNode answers =
+                answers(id, client.get("director", path + "/form").must(200).body());
+        ((ObjectNode) answers.at("/cash/0")).put("amount", 12_000_000);
+
+        client.post("director", path + "/complete", Map.of("data", answers)).must(200);
+
+        String statement = jdbc.sql(
+                        "SELECT '/api/actors/' || id || '/statement' FROM organisation WHERE name = 'Fundación del Norte'")
+                .query(String.class)
+                .single();
+        assertThat(client.get("auditor", statement + "?to=" + yesterday)
+                        .must(200)
+                        .body()
+                        .findValuesAsString("pledged"))
+                .containsOnly("13000000");
+        assertThat(client.get("auditor", statement).must(200).body().findValuesAsString("pledged"))
+                .containsOnly("12000000");
+    }
+
+    private String bringIn(ObjectNode data) {
+        return client.post("director", "/api/initiatives/brought-in", Map.of("data", data))
+                .must(201)
+                .body()
+                .path("id")
+                .asString();
+    }
+
+    /** Returns the API path of the step's task. */
+    private String playUntil(String id, String step) {
+        Supplier<Optional<JsonNode>> task = () -> player.tasks("director", id).stream()
+                .filter(it -> it.path("definition").asString().equals(step))
+                .findFirst();
+        play(id, () -> task.get().isPresent());
+        return "/api/tasks/" + task.get().orElseThrow().path("id").asString();
+    }
+
+    private ObjectNode answers(String id, JsonNode form) {
+        String file = client.upload("director", id, "soporte.pdf", ApiClient.PDF)
+                .must(201)
+                .body()
+                .path("id")
+                .asString();
+        ObjectNode answers = new SchemaFiller(() -> file, Map.of()).fill(form);
+        if (answers.at("/cash/1") instanceof ObjectNode carried) {
+            carried.put("status", "SIGNED");
+        }
+        return answers;
     }
 
     @Test

@@ -12,13 +12,13 @@ import org.springframework.stereotype.Component;
 @Component
 record StoredAnswers(FormEntries entries, FormSubmission submission) {
 
-    /** A correction repeats the task of the stored answers. A rework is a new task, so those answers held until today. */
+    /** A correction repeats the task of the stored answers. After a rework or an import, the earlier rows held until today. */
     FormContributions.Effect effectOnPledges(TaskFacts task) {
         return entries.newestSubmitted(task.businessKey(), task.form())
-                        .filter(it -> !it.task().equals(task.id()))
+                        .filter(it -> it.task().equals(task.id()))
                         .isPresent()
-                ? FormContributions.Effect.AMENDMENT
-                : FormContributions.Effect.CORRECTION;
+                ? FormContributions.Effect.CORRECTION
+                : FormContributions.Effect.AMENDMENT;
     }
 
     /** Those of the handler's form, in the task's initiative. */
